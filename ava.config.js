@@ -1,6 +1,11 @@
+import { compile } from "./scripts/compile.js";
+import { sourceFolders } from "./scripts/paths.js";
+
+await compile();
+
 export default {
-  files: ["{sim,scenarios,properties,reports,aws,cli,bench}/**/*.test.ts"],
-  extensions: { ts: "module" },
-  require: ["./tsx-register.js"],
+  files: [`{${sourceFolders}}/**/*.test.ts`],
+  extensions: { js: true, ts: "commonjs" },
+  require: ["./scripts/ava-setup.js"],
   timeout: "15m",
 };

@@ -51,7 +51,10 @@ export const sdk: Benchmark = {
 function measured(calls: number, rounds: number): SdkRates {
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`sdk-process${extension}`, import.meta.url));
-  const loader = extension === ".ts" ? ["--import", import.meta.resolve("tsx")] : [];
+  const loader =
+    extension === ".ts"
+      ? ["--import", new URL("../scripts/register.js", import.meta.url).href]
+      : [];
   const { stdout, status } = spawnSync(
     process.execPath,
     ["--expose-gc", ...loader, program, `${calls}`, `${rounds}`],

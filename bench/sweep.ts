@@ -61,7 +61,10 @@ export const sweep: Benchmark = {
 function judged(runs: number, jobs: number): Taken {
   const extension = extname(import.meta.url);
   const program = fileURLToPath(new URL(`sweep-process${extension}`, import.meta.url));
-  const loader = extension === ".ts" ? ["--import", import.meta.resolve("tsx")] : [];
+  const loader =
+    extension === ".ts"
+      ? ["--import", new URL("../scripts/register.js", import.meta.url).href]
+      : [];
   const { stdout, status } = spawnSync(
     process.execPath,
     [...loader, program, `${runs}`, `${jobs}`],

@@ -2,9 +2,9 @@ import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import test from "ava";
 import type { RunResult } from "../properties/result.ts";
+import { cliArguments } from "../scripts/node-arguments.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 
@@ -17,9 +17,7 @@ interface Ended {
 /** Runs the program as a shell would. */
 const quorate = (directory: string, ...words: readonly string[]): Promise<Ended> =>
   new Promise((resolve) => {
-    const program = fileURLToPath(new URL("main.ts", import.meta.url));
-    const loader = import.meta.resolve("tsx");
-    const args = ["--import", loader, program, ...words];
+    const args = [...cliArguments, ...words];
     execFile(process.execPath, args, { cwd: directory }, (error, out, err) => {
       resolve({ code: error === null ? 0 : error.code, out, err });
     });
@@ -52,8 +50,7 @@ test("the process ends with the code of the command", async (t) => {
 
 /** The program with its output in a pipe that nobody has read from yet. */
 const started = (...words: readonly string[]) => {
-  const program = fileURLToPath(new URL("main.ts", import.meta.url));
-  const args = ["--import", import.meta.resolve("tsx"), program, ...words];
+  const args = [...cliArguments, ...words];
   const child = spawn(process.execPath, args, { cwd: tmpdir(), stdio: ["ignore", "pipe", "pipe"] });
   const ended = new Promise<number | null>((resolve) => child.on("close", resolve));
   return { out: child.stdout, err: child.stderr, ended };

@@ -4,8 +4,8 @@ import { execFile } from "node:child_process";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { platform } from "node:process";
-import { fileURLToPath } from "node:url";
 import test from "ava";
+import { cliArguments } from "../scripts/node-arguments.ts";
 import { desk } from "./commands.test-helper.ts";
 
 const notAFolder = "a part of the path is a file, not a folder";
@@ -31,8 +31,7 @@ for (const [line, sentence] of [
 if (platform === "linux") {
   test("nothing runs where there is no room for a file", async (t) => {
     const { directory } = desk(t);
-    const program = fileURLToPath(new URL("main.ts", import.meta.url));
-    const quorate = [process.execPath, "--import", import.meta.resolve("tsx"), program];
+    const quorate = [process.execPath, ...cliArguments];
     const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];
     // Files of at most a few KB, as if the disk were full behind them.
     const shell = ["-c", 'ulimit -f 8 && exec "$@"', "sh", ...quorate, ...words];

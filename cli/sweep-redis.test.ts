@@ -2,18 +2,16 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import { Redis } from "ioredis";
+import { cliArguments } from "../scripts/node-arguments.ts";
 import { type Desk, desk, type Said } from "./commands.test-helper.ts";
 import { announce } from "./sweeping/redis/open-sweeps.ts";
 import { freePort, startServer, until } from "./sweeping/redis/server.test-helper.ts";
 
-const program = fileURLToPath(new URL("main.ts", import.meta.url));
-
 /** The program in a process of its own, with the scenarios of the project. */
 const typedElsewhere = (directory: string, words: readonly string[]): ChildProcess =>
-  spawn(process.execPath, ["--import", import.meta.resolve("tsx"), program, ...words], {
+  spawn(process.execPath, [...cliArguments, ...words], {
     cwd: directory,
     stdio: "ignore",
   });

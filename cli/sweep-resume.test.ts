@@ -2,12 +2,11 @@ import { spawn } from "node:child_process";
 import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import test from "ava";
+import { cliArguments } from "../scripts/node-arguments.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 
-const program = fileURLToPath(new URL("main.ts", import.meta.url));
 const words = ["sweep", "healthy-day", "--seeds", "1..16", "--for", "100ms", "--quiet"];
 
 const linesIn = (file: string): number =>
@@ -17,7 +16,7 @@ const linesIn = (file: string): number =>
 function killedHalfWay(directory: string, journal: string): Promise<NodeJS.Signals | null> {
   const child = spawn(
     process.execPath,
-    ["--import", import.meta.resolve("tsx"), program, ...words, "--jobs", "1", "--out", "killed"],
+    [...cliArguments, ...words, "--jobs", "1", "--out", "killed"],
     { cwd: directory, stdio: "ignore" },
   );
   const watch = setInterval(() => {

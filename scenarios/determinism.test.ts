@@ -3,6 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import test from "ava";
+import { loaderArguments } from "../scripts/node-arguments.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import anyWeather from "./any-weather.ts";
 import clockDrift from "./clock-drift-against-a-lease.ts";
@@ -65,7 +66,7 @@ test("leader-crash in another process is the same run", (t) => {
   `;
   const printed = execFileSync(
     process.execPath,
-    ["--import", "tsx", "--input-type=module", "--eval", code],
+    [...loaderArguments, "--input-type=module", "--eval", code],
     { cwd: fileURLToPath(new URL("../", import.meta.url)), encoding: "utf8" },
   );
   t.is(printed.trim(), fingerprint(leaderCrash, 5, "fast"));

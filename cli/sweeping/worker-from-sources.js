@@ -1,8 +1,9 @@
-// A worker of the pool when the program runs from its sources: workers do not inherit what taught
-// the main thread to read TypeScript. Not part of the compiled program.
-import { register } from "tsx/esm/api";
+// The pool's worker when the program runs from its sources. Worker threads do not inherit the main
+// thread's TypeScript loader. This file is not part of the package.
+import { compile } from "../../scripts/compile.js";
+import { importCompiled } from "../../scripts/import-compiled.js";
 
-register();
-const { default: judgeUnit } = await import("./worker.ts");
+await compile();
+const { default: judgeUnit } = await importCompiled("./worker.ts", import.meta.url);
 
 export default judgeUnit;

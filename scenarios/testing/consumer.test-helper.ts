@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ExecutionContext } from "ava";
+import { loaderArguments } from "../../scripts/node-arguments.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 
@@ -30,8 +31,7 @@ export function consumer(t: ExecutionContext): Consumer {
   return {
     directory,
     run(file) {
-      const tsx = new URL("../../tsx-register.js", import.meta.url).href;
-      const { status, stdout, stderr } = spawnSync(process.execPath, ["--import", tsx, file], {
+      const { status, stdout, stderr } = spawnSync(process.execPath, [...loaderArguments, file], {
         cwd: directory,
         encoding: "utf8",
         // A test runner within a test runner would report to its parent.

@@ -1,0 +1,24 @@
+/** Maps TypeScript sources to their compiled copies in dist-test/. */
+
+export const root = new URL("../", import.meta.url);
+export const output = new URL("dist-test/", root);
+export const sourceFolders = [
+  "sim",
+  "scenarios",
+  "properties",
+  "reports",
+  "aws",
+  "cli",
+  "bench",
+  "scripts",
+];
+
+/**
+ * @param {string} url
+ * @returns {string} the URL of the compiled copy, or `url` itself if it is not one of our sources
+ */
+export function toCompiledUrl(url) {
+  if (!url.startsWith(root.href) || !url.endsWith(".ts")) return url;
+  const path = url.slice(root.href.length, -".ts".length);
+  return sourceFolders.includes(path.slice(0, path.indexOf("/"))) ? `${output}${path}.js` : url;
+}

@@ -48,12 +48,12 @@ export const batchGetItem: Handler<"BatchGetItem"> = async (request, context) =>
   let bytes = 0;
   const responses: [string, Document[]][] = [];
   const unprocessed: [string, object][] = [];
-  for (const { name, asked, keys, got, paths } of read) {
+  for (const { name, asked, got, paths } of read) {
     const items: Document[] = [];
-    const left: Document[] = [];
+    const left: unknown[] = [];
     for (const [index, one] of got.entries()) {
       const item = one instanceof Error ? undefined : one.item;
-      if (one instanceof Error || bytes > mostBytes) left.push(keys[index]!);
+      if (one instanceof Error || bytes > mostBytes) left.push(asked.Keys[index]!.json);
       else if (item !== undefined) {
         bytes += documentSize(item);
         items.push(paths === undefined ? item : projected(item, paths));

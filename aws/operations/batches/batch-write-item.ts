@@ -50,11 +50,17 @@ export const batchWriteItem: Handler<"BatchWriteItem"> = async (request, context
   if (done.every((one) => one instanceof Error)) throw done[0];
   const left = placed.filter((_, index) => done[index] instanceof Error);
   return {
-    UnprocessedItems: byTable(left, ({ sent }) => sent),
+    UnprocessedItems: byTable(left, ({ sent }) => toWriteRequest(sent)),
     ...collections(request, placed),
     ...capacity(request, placed, done),
   };
 };
+
+/** The request as the client sent it, so that the client can send it again. */
+const toWriteRequest = ({ PutRequest, DeleteRequest }: Sent): object =>
+  PutRequest === undefined
+    ? { DeleteRequest: { Key: DeleteRequest!.Key.json } }
+    : { PutRequest: { Item: PutRequest.Item.json } };
 
 function writeOf(name: string, sent: Sent): Write {
   const { PutRequest: put, DeleteRequest: gone } = sent;

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   CreateTableCommand,
@@ -106,6 +106,47 @@ test("tables are kept in a folder, and found again; those that are deleted are g
   second.end();
   await second.code;
   t.deepEqual(readdirSync(join(directory, "kept")), ["orders.jsonl"]);
+});
+
+test("a second server cannot use the same --keep folder", async (t) => {
+  const { io, end, code } = await serve(t, "--keep", "kept");
+  const second = memoryIo({ directory: io.directory });
+  t.is(await main(["serve", "--port", "0", "--keep", "kept"], second), 254);
+  t.regex(second.written.err, /another server \(process \d+ on .*\) is using/);
+  end();
+  t.is(await code, 0);
+});
+
+for (const [name, exitCode] of [
+  ["notes.jsonl", 0],
+  ["orders.jsonl.new", 0],
+  ["orders.jsonl", 254],
+] as const) {
+  test(`--keep neither deletes nor overwrites a user's ${name}`, async (t) => {
+    const { io, end, code } = await serve(t, "--keep", "kept");
+    const path = join(io.directory, "kept", name);
+    writeFileSync(path, "mine");
+    end();
+    t.is(await code, exitCode);
+    t.is(io.written.err.includes("cannot save orders.jsonl"), exitCode !== 0);
+    t.is(readFileSync(path, "utf8"), "mine");
+  });
+}
+
+test("--keep loads a user's copy of a table and leaves the copy in place", async (t) => {
+  const { directory } = desk(t);
+  const copy = `${JSON.stringify(orders)}\n{"id":{"S":"o-1"}}\n`;
+  mkdirSync(join(directory, "kept"));
+  writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
+  writeFileSync(join(directory, "kept/backup.jsonl"), copy);
+  for (const warning of [/^$/, /backup.jsonl was not loaded/]) {
+    const { io, end, code } = await serveIn(t, directory, "--keep", "kept");
+    end();
+    t.is(await code, 0);
+    t.regex(io.written.err, warning);
+    t.is(readFileSync(join(directory, "kept/backup.jsonl"), "utf8"), copy);
+    t.regex(readFileSync(join(directory, "kept/orders.jsonl"), "utf8"), /o-1/);
+  }
 });
 
 test("a script moves the clock at its time, or says which step is wrong", async (t) => {

@@ -1,10 +1,11 @@
+import { mkdir } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { isLoopback } from "../aws/http/allowed.ts";
 import { readScript, type Step } from "../aws/http/script.ts";
 import { serveApi } from "../aws/http/serve-api.ts";
-import { openServedRegion } from "../aws/http/served-region.ts";
+import { openServedRegion, type ServedOptions } from "../aws/http/served-region.ts";
 import type { Duration } from "../sim/kernel/time.ts";
 import { parseDuration } from "../sim/parts/duration-text.ts";
 import { chosenFaults } from "./chosen-faults.ts";
@@ -17,6 +18,7 @@ import { readTableShapes } from "./reading/tables/read-table.ts";
 import { readText } from "./reading/text-file.ts";
 import { chooseSeed } from "./seed.ts";
 import { collect } from "./settings.ts";
+import { type Lock, lockFolder } from "./sweeping/folder-lock.ts";
 import { systemReason, UsageError } from "./usage-error.ts";
 
 interface Flags {
@@ -77,7 +79,7 @@ async function serve(io: Io, flags: Flags): Promise<void> {
   const { seed } = chooseSeed(io, flags.seed);
   const port = portOf(flags.port);
   const { weather, schedule } = chosenFaults(io, flags);
-  const region = await openServedRegion({
+  const options: ServedOptions = {
     seed,
     began: io.now().getTime(),
     tables: (flags.table ?? []).flatMap((file) => readTableShapes(io, file)),
@@ -88,13 +90,42 @@ async function serve(io: Io, flags: Flags): Promise<void> {
     asDue,
     ...(flags.script === undefined ? {} : { script: scriptIn(io, flags.script) }),
     ...(flags.keep === undefined ? {} : { folder: resolve(io.directory, flags.keep) }),
-  }).catch((error: unknown) => {
+    warn: (message) => io.err.write(`quorate: ${printable(message)}\n`),
+  };
+  const lock = options.folder === undefined ? undefined : await lockKeptFolder(options.folder);
+  try {
+    await listen(io, options, address, port);
+  } catch (error) {
     throw error instanceof RangeError ? new UsageError(error.message) : error;
-  });
+  } finally {
+    lock?.release();
+  }
+}
+
+async function lockKeptFolder(folder: string): Promise<Lock> {
+  const lock = await mkdir(folder, { recursive: true })
+    .then(() => lockFolder(folder, ".quorate-serve.lock"))
+    .catch((error: unknown) => {
+      throw new UsageError(
+        `cannot keep tables in ${folder}: ${systemReason(error)}; expected a writable folder`,
+      );
+    });
+  if ("release" in lock) return lock;
+  throw new UsageError(
+    `another server (process ${lock.pid} on ${lock.host}) is using ${folder}: stop it, or choose another folder for --keep`,
+  );
+}
+
+async function listen(
+  io: Io,
+  options: ServedOptions,
+  address: string,
+  port: number,
+): Promise<void> {
+  const { seed, warn } = options;
+  const region = await openServedRegion(options);
   const onError = (error: unknown): void =>
-    io.err.write(
-      `quorate: ${printable(error instanceof Error ? (error.stack ?? "") : String(error))}\n`,
-    );
+    warn?.(error instanceof Error ? (error.stack ?? "") : String(error));
   const server = await serveApi({ ...region, onError }, port, address).catch((error: unknown) => {
     throw new UsageError(`cannot listen on ${address}, port ${port}: ${systemReason(error)}`);
   });
@@ -106,13 +137,17 @@ async function serve(io: Io, flags: Flags): Promise<void> {
   const { port: own } = server.address() as AddressInfo;
   io.out.write(`http://${address.includes(":") ? `[${address}]` : address}:${own}, seed ${seed}\n`);
   const ticking = setInterval(region.keepUp, 100);
-  const keeping = setInterval(() => void region.keep().catch(onError), 5_000);
+  const keeping = setInterval(
+    () => void region.keep().catch((error: Error) => warn?.(error.message)),
+    5_000,
+  );
   await io.askedToEnd();
   clearInterval(ticking);
   clearInterval(keeping);
-  await region.keep();
-  server.close();
-  server.closeAllConnections();
+  await region.keep().finally(() => {
+    server.close();
+    server.closeAllConnections();
+  });
   io.out.write(`${region.summary()}\n`);
 }
 

@@ -1,8 +1,9 @@
 /** Tables that outlive the server: a file for each, with the table in its first line and an item in each other. */
 
-import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Answer } from "../operations/call.ts";
+import type { OwnedFiles } from "./owned-files.ts";
 
 type Call = (operation: string, input: unknown) => Promise<Answer>;
 type Part = Readonly<Record<string, unknown>>;
@@ -16,16 +17,32 @@ export interface Kept {
 }
 
 /** Throws a RangeError for a file that is damaged; a folder that does not exist has no tables. */
-export async function readKept(folder: string): Promise<readonly Kept[]> {
+export async function readKept(
+  files: OwnedFiles,
+  warn?: (message: string) => void,
+): Promise<readonly Kept[]> {
+  const { folder } = files;
   await mkdir(folder, { recursive: true });
   const names = (await readdir(folder)).filter((name) => name.endsWith(ending));
-  return Promise.all(
-    names.sort().map(async (name) => {
-      const lines = (await readFile(join(folder, name), "utf8")).trimEnd().split("\n");
-      const [table, ...items] = lines.map((line, index) => parsed(line, `${name}:${index + 1}`));
-      return { table: table!, items };
-    }),
-  );
+  const kept: Kept[] = [];
+  for (const name of names.sort()) {
+    const text = await readFile(join(folder, name), "utf8");
+    const [table, ...items] = text
+      .trimEnd()
+      .split("\n")
+      .map((line, index) => parsed(line, `${name}:${index + 1}`));
+    if (typeof table?.TableName !== "string") {
+      throw new RangeError(
+        `${name}:1 is not a table description: repair the file or move it out of ${folder}`,
+      );
+    }
+    const ownName = `${table.TableName}${ending}`;
+    // A server never saves a table under another name, so such a file is the user's copy.
+    if (name === ownName) files.adopt(name, text);
+    if (name === ownName || !names.includes(ownName)) kept.push({ table, items });
+    else warn?.(`${name} was not loaded, because ${ownName} contains the same table`);
+  }
+  return kept;
 }
 
 function parsed(line: string, where: string): Part {
@@ -43,9 +60,10 @@ export async function putBack(kept: readonly Kept[], call: Call): Promise<void> 
   }
 }
 
-/** Writes all tables; what there is no more goes. A file is whole, or as it was. */
-export async function keepTables(folder: string, call: Call): Promise<void> {
+/** Saves all tables and removes the files of deleted tables. */
+export async function keepTables(files: OwnedFiles, call: Call): Promise<void> {
   const kept = new Set<string>();
+  const conflicts: string[] = [];
   for (const TableName of await namesOf(call)) {
     const { Table } = await told(call, "DescribeTable", { TableName });
     const { TableStatus } = Table as Part;
@@ -65,12 +83,13 @@ export async function keepTables(folder: string, call: Call): Promise<void> {
     }
     const name = `${TableName}${ending}`;
     kept.add(name);
-    await writeFile(join(folder, `${name}.new`), `${lines.join("\n")}\n`);
-    await rename(join(folder, `${name}.new`), join(folder, name));
+    if (!(await files.write(name, `${lines.join("\n")}\n`))) conflicts.push(name);
   }
-  for (const name of await readdir(folder)) {
-    if (name.endsWith(ending) && !kept.has(name)) await rm(join(folder, name));
-  }
+  await files.deleteAllExcept(kept);
+  if (conflicts.length === 0) return;
+  throw new RangeError(
+    `cannot save ${conflicts.join(", ")}: another program created or changed a file of that name; move it out of ${files.folder}`,
+  );
 }
 
 async function namesOf(call: Call): Promise<readonly string[]> {

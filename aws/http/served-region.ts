@@ -13,6 +13,7 @@ import { type HowConsistent, settingsOf } from "../live/how-consistent.ts";
 import { openRegion, zones } from "../live/open-region.ts";
 import { layOut } from "../live/tables.ts";
 import { type Kept, keepTables, putBack, readKept } from "./kept-tables.ts";
+import { OwnedFiles } from "./owned-files.ts";
 import type { Step } from "./script.ts";
 import type { Served } from "./serve-api.ts";
 
@@ -30,6 +31,7 @@ export interface ServedOptions extends HowConsistent {
   readonly script?: readonly Step[];
   /** Where tables are kept. Absent: nowhere. */
   readonly folder?: string;
+  readonly warn?: (message: string) => void;
 }
 
 export interface ServedRegion extends Omit<Served, "onError"> {
@@ -47,7 +49,8 @@ const span = minutes(2);
 export async function openServedRegion(options: ServedOptions): Promise<ServedRegion> {
   const { seed, began, tables, faults: asked, intensity, asDue, lag, calm } = options;
   const { script = [], folder } = options;
-  const kept = folder === undefined ? [] : await readKept(folder);
+  const files = folder === undefined ? undefined : new OwnedFiles(folder);
+  const kept = files === undefined ? [] : await readKept(files, options.warn);
   const names = new Set(kept.map(({ table }) => table.TableName));
   const others = tables.filter((table) => !names.has((table as Kept["table"]).TableName));
   const { account, specs } = await layOut([...kept.map(({ table }) => table), ...others], began);
@@ -90,6 +93,15 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
   }
   /** Whether anybody has asked for anything since tables were written. */
   let isNew = folder !== undefined;
+  let saving = Promise.resolve();
+  const save = async (): Promise<void> => {
+    if (files === undefined || !isNew) return;
+    isNew = false;
+    await keepTables(files, paced.call).catch((error: unknown) => {
+      isNew = true;
+      throw error;
+    });
+  };
 
   const state = (): object => ({
     now: new Date(paced.front.now()).toISOString(),
@@ -119,10 +131,10 @@ export async function openServedRegion(options: ServedOptions): Promise<ServedRe
       } else return undefined;
       return state();
     },
-    async keep() {
-      if (folder === undefined || !isNew) return;
-      isNew = false;
-      await keepTables(folder, paced.call);
+    keep() {
+      // One save at a time: an older one would delete the file of a table that it has not listed.
+      saving = saving.then(save, save);
+      return saving;
     },
     summary() {
       const { done, rejected, failed } = region.answers;

@@ -1,5 +1,5 @@
 /**
- * One sweep at a time has a folder. Its lock has a number that a thread of its own counts up, as the
+ * One sweep or server at a time uses a folder. Its lock has a number that a thread of its own counts up, as the
  * sweep itself may judge for minutes without a pause; a lock whose number stands still is a killed sweep's.
  */
 
@@ -14,8 +14,6 @@ export interface Lock {
   /** Gives the folder back. */
   release(): void;
 }
-
-const lockName = "sweep.lock";
 
 /** ms between two counts, and how long a standing number is watched: machines can be busy. */
 const [beat, patience] = [250, 3_000];
@@ -33,7 +31,7 @@ setInterval(() => {
 `;
 
 /** @returns who has the folder, if somebody has */
-export async function lockFolder(folder: string): Promise<Lock | Writer> {
+export async function lockFolder(folder: string, lockName = "sweep.lock"): Promise<Lock | Writer> {
   const path = join(folder, lockName);
   const holder = { tool: "quorate", is: "lock", ...self };
   for (;;) {

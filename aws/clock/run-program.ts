@@ -11,6 +11,7 @@ import type { FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
 import { layOut } from "../live/tables.ts";
 import { call } from "../operations/call.ts";
+import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
 import { type OutsideWork, watchOutsideWork } from "./outside-work.ts";
 import { turnOfTheLoop } from "./real.ts";
 import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
@@ -172,6 +173,7 @@ export async function runProgram(program: Program, options: ProgramOptions): Pro
       life.begin();
     });
 
+  installNetworkBlock();
   const giveBack = useVirtualGlobals();
   const outside = watchOutsideWork(region);
   let failure: ProgramRun["failure"];
@@ -234,6 +236,8 @@ async function pass(
   let idle = 0;
   for (;;) {
     await (idle > 0 ? turnOfTheLoop() : outside.rest());
+    const blocked = findBlockedOperation(region);
+    if (blocked !== undefined) throw blocked;
     if (outside.escape !== undefined) {
       throw new Error(
         `the program ${outside.escape}: no seed can repeat what comes of it; expected code that waits on virtual time alone`,

@@ -1,0 +1,143 @@
+/**
+ * Keeps a simulated program off the real network, on new and reused connections. The patches act only on
+ * code that belongs to a run. They are never removed, because that code can outlive its run.
+ *
+ * HTTP is blocked at the socket, not at `fetch` or `http.request`, so that mocks of those keep working.
+ */
+
+import { AsyncResource } from "node:async_hooks";
+import { ChildProcess } from "node:child_process";
+import dgram from "node:dgram";
+import { subscribe } from "node:diagnostics_channel";
+import dns from "node:dns";
+import http2 from "node:http2";
+import { syncBuiltinESMExports } from "node:module";
+import { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import { inSite, type Site, siteHere } from "./site.ts";
+
+/** By run: the first blocked operation, and the number of attempts. */
+const blocked = new WeakMap<object, { readonly error: Error; attempts: number }>();
+/** Further connections hang instead of failing, which stops a retry loop that has no limit. */
+const maxAttempts = 100;
+let isInstalled = false;
+
+/** The first operation that was blocked in this run, even if the program caught the error. */
+export const findBlockedOperation = (run: object): Error | undefined => blocked.get(run)?.error;
+
+export function installNetworkBlock(): void {
+  if (isInstalled) return;
+  isInstalled = true;
+  blockSockets();
+  blockHttp2();
+  blockQueuedFetches();
+  forbid(dgram.Socket.prototype, "send", "send a datagram");
+  forbid(ChildProcess.prototype, "spawn", "start another program");
+  for (const api of [dns, dns.promises, dns.Resolver.prototype, dns.promises.Resolver.prototype]) {
+    for (const name of Object.getOwnPropertyNames(api)) {
+      if (/^(lookup|resolve|reverse)/.test(name)) forbid(api, name, "send a DNS query");
+    }
+  }
+  syncBuiltinESMExports();
+}
+
+function blockSockets(): void {
+  intercept<Socket>(Socket.prototype, "connect", (site, socket) => {
+    const error = recordAttempt(site, "open a network connection");
+    // As in a real attempt, writes are buffered and the caller has time to add its listeners.
+    Object.assign(socket, { connecting: true });
+    if (blocked.get(site.run)!.attempts <= maxAttempts) {
+      process.nextTick(() => process.nextTick(abort, socket, error));
+    }
+    neverConnected.add(socket);
+    return socket;
+  });
+  blockWrites<Socket>(Socket.prototype, (socket) => {
+    const { fd, _handle } = socket as { fd?: number; _handle?: object };
+    // Standard output may be a socket. A mock socket has no handle.
+    return fd === 1 || fd === 2 || !_handle || (neverConnected.has(socket) && socket.connecting);
+  });
+}
+
+const neverConnected = new WeakSet<Socket>();
+
+/** HTTP/2 writes from native code. Node does not export its classes, so an unconnected session supplies them. */
+function blockHttp2(): void {
+  const socket = Object.assign(new Socket(), { connecting: true });
+  const session = http2.connect("http://localhost", { createConnection: () => socket });
+  const stream = session.request().on("error", () => {});
+  forbid(Object.getPrototypeOf(session), "request", "send an HTTP/2 request");
+  blockWrites(Object.getPrototypeOf(stream));
+  session.destroy();
+  socket.destroy();
+}
+
+/** `fetch` may write a request from a callback of an older connection, which is outside the run. */
+function blockQueuedFetches(): void {
+  const senders = new WeakMap<object, Site>();
+  subscribe("undici:request:create", (message) => {
+    const site = siteHere();
+    if (site === undefined) return;
+    senders.set((message as { request: object }).request, site);
+    recordAttempt(site, "send an HTTP request");
+  });
+  subscribe("undici:client:sendHeaders", (message) => {
+    const { request, socket } = message as { request: object; socket: Socket };
+    const site = senders.get(request);
+    if (site !== undefined)
+      inSite(site, () => abort(socket, recordAttempt(site, "send an HTTP request")));
+  });
+}
+
+function blockWrites<Stream extends Duplex>(
+  prototype: Stream,
+  isExempt?: (stream: Stream) => boolean,
+): void {
+  for (const name of ["write", "end"]) {
+    intercept<Stream>(prototype, name, (site, stream, original) => {
+      if (!isExempt?.(stream)) abort(stream, recordAttempt(site, "write to a network connection"));
+      // A destroyed stream sends nothing, and reports that to the callback.
+      return original();
+    });
+  }
+}
+
+function abort(stream: Duplex, error: Error): void {
+  if (stream.destroyed) return;
+  // A client may reconnect and resend on "close". That must count as part of the run too.
+  stream.emit = AsyncResource.bind(stream.emit.bind(stream));
+  stream.on("error", () => {}).destroy(error);
+}
+
+function forbid(owner: object, method: string, action: string): void {
+  intercept(owner, method, (site) => {
+    throw recordAttempt(site, action);
+  });
+}
+
+function intercept<Owner extends object>(
+  owner: Owner,
+  method: string,
+  duringRun: (site: Site, self: Owner, original: () => unknown) => unknown,
+): void {
+  // A proxy keeps the properties that `util.promisify` reads.
+  const patched = new Proxy(Reflect.get(owner, method) as () => unknown, {
+    apply(target, self: Owner, args) {
+      const site = siteHere();
+      const original = (): unknown => Reflect.apply(target, self, args);
+      return site === undefined ? original() : duringRun(site, self, original);
+    },
+  });
+  Reflect.set(owner, method, patched);
+}
+
+function recordAttempt({ run }: Site, action: string): Error {
+  const error = new Error(
+    `The program tried to ${action}, which is blocked in a simulated run. Nothing was sent. ` +
+      "Create DynamoDB clients with new DynamoDBClient(simulatedDynamoDB()), and mock other services.",
+  );
+  const record = blocked.get(run) ?? { error, attempts: 0 };
+  record.attempts += 1;
+  blocked.set(run, record);
+  return error;
+}

@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import { extname } from "node:path";
+import { fuzzPrefix, fuzzScenario } from "../scenarios/fuzz/fuzz-scenario.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import type { Io } from "./io.ts";
 import { nearest } from "./nearest.ts";
@@ -31,6 +32,12 @@ export async function findScenario(
   io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined },
   name: string,
 ): Promise<Scenario> {
+  if (name.startsWith(fuzzPrefix)) {
+    const target = name.slice(fuzzPrefix.length);
+    const { fuzzGenerators } = await import("../scenarios/fuzz/databases.ts");
+    const generator = fuzzGenerators.get(target);
+    if (generator !== undefined) return fuzzScenario(target, generator);
+  }
   if (isFile(name) && io.directory !== undefined) return loadOwn(io.directory, name);
   if (names(io.scenarios).includes(name)) {
     const scenario = await load(io.scenarios, name);

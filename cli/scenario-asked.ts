@@ -4,7 +4,7 @@ import { underAnotherLoad } from "../scenarios/runner/under-another-load.ts";
 import { underOtherFaults } from "../scenarios/runner/under-other-faults.ts";
 import { byPriorities, underRandomFaults } from "../scenarios/runner/under-random-faults.ts";
 import { underToldLoad } from "../scenarios/runner/under-told-load.ts";
-import type { Scenario } from "../scenarios/scenario.ts";
+import { mapScenario, type Scenario } from "../scenarios/scenario.ts";
 import { parseDuration } from "../sim/parts/duration-text.ts";
 import { type TableQuantities, withQuantities } from "./load/table-quantities.ts";
 import { flagOf, readTold } from "./load/told-load.ts";
@@ -22,7 +22,10 @@ type AskedOptions = Partial<
  *
  * @throws UsageError when nothing of it is left
  */
-export function scenarioAsked(
+export const scenarioAsked = (scenario: Scenario, options: AskedOptions): Scenario =>
+  mapScenario(scenario, (each) => applyOptions(each, options));
+
+function applyOptions(
   scenario: Scenario,
   { mainOnly, for: length, weather, schedule, pct, table, load, workload }: AskedOptions,
 ): Scenario {

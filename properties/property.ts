@@ -22,6 +22,8 @@ export interface Watcher {
   atEnd?(): string | undefined;
   /** How many times it had something to look at: 0 makes the verdict unknown. */
   readonly checked: number;
+  /** Why it could not check part of the run. This makes the verdict unknown, unless it found a violation. */
+  readonly stoppedBecause?: string | undefined;
 }
 
 /** Must hold after every step, in every run. */
@@ -52,6 +54,8 @@ export interface Finding {
   readonly checked: number;
   /** One sentence with the numbers in it; why unknown, or what is wrong, or what was seen. */
   readonly reason: string;
+  /** The verdict is unknown because the check gave up, not because there was nothing to check. */
+  readonly isIncomplete?: true;
   /** When it first went wrong. */
   readonly at?: SimTime;
   /** The operations that show it, by request number. */
@@ -65,6 +69,8 @@ export interface HistoryProperty {
   readonly kind: "history";
   /** It looks at the final reads: those of every key after everything has healed. */
   readonly needsAudit?: true;
+  /** It bounds a time or a count, so it applies only under the scenario's own faults and workload. */
+  readonly isNumeric?: true;
   readonly name: string;
   readonly statement: string;
   readonly source: string;
@@ -74,8 +80,10 @@ export interface HistoryProperty {
 /** Judged once, on the world after everything has healed and come to rest. */
 export interface FinalProperty {
   readonly kind: "final";
-  /** It is asked under whatever load; absent: of the scenario's own alone. */
+  /** @deprecated Has no effect: every check that is not numeric applies to any workload. */
   readonly isOfAnyLoad?: true;
+  /** It bounds a time or a count, so it applies only under the scenario's own faults and workload. */
+  readonly isNumeric?: true;
   readonly name: string;
   readonly statement: string;
   readonly source: string;

@@ -8,6 +8,7 @@ import type { Bills } from "./bills.ts";
 import type { ConsumerProgress } from "./consumer-progress.ts";
 import type { StatusInterval, Window } from "./drawn.ts";
 import type { Film } from "./film.ts";
+import type { SkippedCheck } from "./guarantee.ts";
 import type { LeastRun } from "./least-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 import type { TokenTimeline } from "./token-levels.ts";
@@ -39,6 +40,8 @@ export interface PropertyResult {
   readonly because: string | undefined;
   readonly checked: number;
   readonly reason: string;
+  /** The verdict is unknown because the check gave up, not because there was nothing to check. */
+  readonly isIncomplete?: true;
   /** When it first went wrong, µs. */
   readonly at: number | undefined;
   readonly operations: readonly number[];
@@ -81,6 +84,18 @@ export interface StalenessCurve {
   readonly behind: readonly number[];
 }
 
+/** What a verdict rests on, besides the checks and faults that the result lists. */
+export interface RunEvidence {
+  /** Faults that took effect during the workload. */
+  readonly faults: number;
+  /** Successful attempts during the workload. */
+  readonly requestsServed: number;
+  readonly writesAcknowledged: number;
+  /** Acknowledged writes whose item was read again after all faults had healed. */
+  readonly writesReadBack: number;
+  readonly skipped: readonly SkippedCheck[];
+}
+
 export interface CaseResult {
   /** "dynamodb", or "dynamodb, asking off". */
   readonly name: string;
@@ -91,7 +106,10 @@ export interface CaseResult {
   readonly events: number;
   /** µs */
   readonly virtualTime: number;
+  /** Unexpected failures come first, starting with the one nearest to the cause. */
   readonly properties: readonly PropertyResult[];
+  /** Absent in results stored by version 0.1.0. */
+  readonly evidence?: RunEvidence;
   /** Keys in a fixed order; see `properties/measures.ts` for the list. */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];

@@ -14,6 +14,7 @@ import type { Stored, System } from "../sim/kernel/system.ts";
 import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
+import type { Guarantee, SettingValues } from "./guarantee.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type {
   CaseRecording,
@@ -22,6 +23,7 @@ import type {
   MessageGroup,
   StalenessCurve,
 } from "./result.ts";
+import { defaultTiming, type Timing } from "./timing.ts";
 import type { Usage } from "./usage.ts";
 
 /** A protocol with the checks that it has to pass: what a scenario's case names as its system. */
@@ -43,6 +45,10 @@ export interface SystemChecks {
   readonly highlights?: readonly Highlight[];
   /** Checked after every step of every run, beside those that hold for any system. */
   readonly invariants: readonly Invariant[];
+  /** Checked at the end of every run. */
+  readonly guarantees?: readonly Guarantee[];
+  /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
+  timing?(settings: SettingValues): Partial<Timing>;
   /** New ones for each run: figures and curves that only this system has. */
   recorders?(loadEnds: SimTime): readonly Recorder[];
   /** New ones for each run that is drawn: what reports show of this system alone. */
@@ -207,6 +213,14 @@ export const checksOf = (system: System): SystemChecks =>
 
 export const driverOf = (system: System): Driver =>
   (system as Partial<SystemUnderTest>).driver ?? plainDriver;
+
+export const settingValues = ({ settings }: System): SettingValues =>
+  Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+
+export const systemTiming = (system: System): Timing => ({
+  ...defaultTiming,
+  ...checksOf(system).timing?.(settingValues(system)),
+});
 
 /** Ties a protocol to its checks and its clients' driver; it keeps them when its settings are changed. */
 export const underTest = (

@@ -1,6 +1,7 @@
 /** A scenario is one value: a question, a world, a load, faults, and what should come out. */
 
-import type { RandomFaultKind } from "../properties/generators/fault-parameters.ts";
+import type { ScheduleOptions } from "../properties/generators/fault-schedule.ts";
+import type { SkippedCheck } from "../properties/guarantee.ts";
 import type { Property } from "../properties/property.ts";
 import type { RateStep } from "../sim/client/arrivals.ts";
 import type { ClientSettings } from "../sim/client/settings.ts";
@@ -46,6 +47,14 @@ export interface Case {
   readonly breaksInvariants?: Readonly<Record<string, string>>;
   /** Its load is not the scenario's own, so it may ask for nothing that some of the checks look at. */
   readonly isUnderAnotherLoad?: true;
+  /** Set by `modifyCase`: the faults, workload or length are not those that the case was written for. */
+  readonly modified?: {
+    /** The faults are among the changes. */
+    readonly faults?: true;
+    /** The original case expected a check to fail. */
+    readonly expectedFailure?: true;
+    readonly dropped: readonly SkippedCheck[];
+  };
 }
 
 /** One of several users of the system, with clients and a load of its own. */
@@ -88,13 +97,18 @@ export interface Scenario {
   readonly client?: Partial<ClientSettings>;
   readonly faults: readonly FaultSpec[];
   /** Faults drawn from the seed on top of these: how much worse than usual (1). */
-  readonly swarm?: { readonly intensity: number; readonly kinds?: readonly RandomFaultKind[] };
+  readonly swarm?: { readonly intensity: number } & Pick<
+    ScheduleOptions,
+    "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive"
+  >;
   /** Servers in an order of urgency drawn from the seed, which changes this many times less one. */
   readonly priorities?: number;
   /** The load lasts this long; then faults end, machines restart, and the world comes to rest. */
   readonly duration: Duration;
   /** Rest before the final reads. Default 10 s. */
   readonly settle?: Duration;
+  /** The time allowed for the final reads. Default 5 s. */
+  readonly finalReads?: Duration;
   readonly seeds: { readonly first: number; readonly count: number };
   readonly cases: readonly Case[];
   /**
@@ -104,6 +118,21 @@ export interface Scenario {
   readonly compared?: Case;
   /** The same question of a table that somebody describes. Absent: its tables are part of the question. */
   readonly about?: (table: Partial<DescribedTable>) => Scenario;
+  /** Generates a different scenario for each seed. The other fields then describe only a sample. */
+  readonly generate?: (seed: number, changes: Readonly<Record<string, string>>) => Scenario;
+}
+
+/** The scenario that this seed runs. */
+export const resolveScenario = (
+  scenario: Scenario,
+  { seed, changes }: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
+): Scenario => scenario.generate?.(seed, changes) ?? scenario;
+
+/** Applies a transformation to a scenario and to every scenario that it generates. */
+export function mapScenario(scenario: Scenario, transform: (each: Scenario) => Scenario): Scenario {
+  const { generate, ...sample } = scenario;
+  if (generate === undefined) return transform(scenario);
+  return { ...transform(sample), generate: (seed, changes) => transform(generate(seed, changes)) };
 }
 
 export const defaultSettle = seconds(10);

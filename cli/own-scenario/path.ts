@@ -5,4 +5,4 @@ export const isFile = (name: string): boolean => /\.[cm]?[jt]s$/.test(name);
 
 /** A scenario's name as part of a file's or folder's: "mine" for "../lab/mine.mjs". */
 export const inFileNames = (name: string): string =>
-  isFile(name) ? basename(name, extname(name)) : name;
+  (isFile(name) ? basename(name, extname(name)) : name).replace(/^fuzz:/, "fuzz-");

@@ -1,6 +1,7 @@
 import { runScenario } from "../../scenarios/run.ts";
 import { prepare } from "../../scenarios/runner/prepare.ts";
 import type { Case, Scenario } from "../../scenarios/scenario.ts";
+import { resolveScenario } from "../../scenarios/scenario.ts";
 import { scriptedScenario } from "../../scenarios/shrinking/scripted-scenario.ts";
 import { isBreach, scriptOptions } from "../../scenarios/shrinking/trial.ts";
 import { didYouMean } from "../nearest.ts";
@@ -28,7 +29,10 @@ export interface ScenarioReplay {
 /** @throws UsageError for a file of a case that is no more, or of machines and clients that cannot be */
 export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioReplay {
   const { seed, breaks, fingerprint: recorded, table, load } = file;
-  const scenario = scenarioAsked(own, { ...(table && { table }), ...(load && { load }) });
+  const scenario = scenarioAsked(resolveScenario(own, file), {
+    ...(table && { table }),
+    ...(load && { load }),
+  });
   const { property } = breaks;
   checkChanges(scenario, file.changes);
   const chosen = caseNamed(scenario, file);

@@ -1,6 +1,6 @@
 import { countOf, lengthText } from "../../properties/number-text.ts";
 import { underFaults } from "../../scenarios/guided-search/guide.ts";
-import type { Scenario } from "../../scenarios/scenario.ts";
+import { resolveScenario, type Scenario } from "../../scenarios/scenario.ts";
 import { operationText } from "../../scenarios/shrinking/operation-text.ts";
 import { type Shrunk, shrink } from "../../scenarios/shrinking/shrink.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -32,7 +32,7 @@ export function shrinkFailure(
   budget: number,
 ): ScenarioFile | undefined {
   const { changes } = options;
-  const drawn = scenarioAsked(scenario, options);
+  const drawn = scenarioAsked(resolveScenario(scenario, { seed, changes }), options);
   const asked = faults === undefined ? drawn : underFaults(drawn, faults);
   const chosen = caseNamed(asked, { case: name, seed, changes });
   const shrunk: Shrunk | undefined = shrink(

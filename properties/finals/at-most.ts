@@ -4,6 +4,7 @@ import type { FinalProperty } from "../property.ts";
 /** Roles leave this mark no more than `times` in the whole run: nothing happens needlessly. */
 export const atMost = (mark: string, times: number, statement: string): FinalProperty => ({
   kind: "final",
+  isNumeric: true,
   name: `at most ${times} ${mark}`,
   statement,
   source: "counted from the marks that roles leave",

@@ -22,9 +22,15 @@ import { zoneOutage } from "../../sim/faults/zone-outage.ts";
 import { assertNever } from "../../sim/kernel/assert.ts";
 import type { RandomStream } from "../../sim/kernel/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
+import { defaultTiming, type Timing } from "../timing.ts";
 import { eitherWay, lengthFrom, oneIn, pick, shareUpTo, wholeFrom } from "./draw.ts";
 import * as parameters from "./fault-parameters.ts";
 import { drawBridge, drawDirection, drawGroups, drawLinks, type Targets } from "./fault-targets.ts";
+
+interface FaultLimits extends Pick<Timing, "clockStep" | "clockDrift"> {
+  /** The range of added message delays. */
+  readonly delay?: { readonly min: Duration; readonly max: Duration };
+}
 
 /** Draws everything about a fault but its kind and spell. `wild`: whose clocks know no bound. */
 export function drawFault(
@@ -33,6 +39,7 @@ export function drawFault(
   targets: Targets,
   wild: readonly string[],
   random: RandomStream,
+  limits: FaultLimits = defaultTiming,
 ): FaultSpec {
   const server = () => pick(random, targets.servers);
   const disk = () => pick(random, targets.storage);
@@ -59,11 +66,11 @@ export function drawFault(
     case "duplication":
       return duplication({ share: shareOf(kind, random), ...links(), ...spell });
     case "reordering":
-      return drawReordering(spell, targets, random);
+      return drawReordering(spell, targets, random, limits);
     case "clog":
       return clog({ ...links(), ...spell });
     case "slow-link":
-      return drawSlowLink(spell, targets, random);
+      return drawSlowLink(spell, targets, random, limits);
     case "slow-disk":
       return drawSlowDisk(spell, disk(), random);
     case "lost-unsynced-writes":
@@ -71,11 +78,11 @@ export function drawFault(
     case "torn-write":
       return tornWrite({ machine: disk(), ...spell });
     case "clock-offset":
-      return drawOffset(spell, server(), wild, random);
+      return drawOffset(spell, server(), wild, random, limits);
     case "clock-drift":
-      return drawDrift(spell, server(), wild, random);
+      return drawDrift(spell, server(), wild, random, limits);
     case "clock-jump":
-      return drawJump(spell, server(), wild, random);
+      return drawJump(spell, server(), wild, random, limits);
     default:
       return assertNever(kind);
   }
@@ -89,14 +96,24 @@ function drawOneWayCut(spell: Spell, targets: Targets, random: RandomStream): Fa
   return oneWayCut({ senders, receivers, ...spell });
 }
 
-function drawReordering(spell: Spell, targets: Targets, random: RandomStream): FaultSpec {
+function drawReordering(
+  spell: Spell,
+  targets: Targets,
+  random: RandomStream,
+  limits: FaultLimits,
+): FaultSpec {
   const share = shareOf("reordering", random);
-  const delay = lengthFrom(random, parameters.addedDelay);
+  const delay = lengthFrom(random, limits.delay ?? parameters.addedDelay);
   return reordering({ share, delay, ...drawLinks(random, targets), ...spell });
 }
 
-function drawSlowLink(spell: Spell, targets: Targets, random: RandomStream): FaultSpec {
-  const delay = lengthFrom(random, parameters.addedDelay);
+function drawSlowLink(
+  spell: Spell,
+  targets: Targets,
+  random: RandomStream,
+  limits: FaultLimits,
+): FaultSpec {
+  const delay = lengthFrom(random, limits.delay ?? parameters.addedDelay);
   const jitter = random.below(delay + 1) as Duration;
   return slowLink({ delay, jitter, ...drawLinks(random, targets), ...spell });
 }
@@ -119,8 +136,9 @@ function drawOffset(
   machine: string,
   wild: readonly string[],
   random: RandomStream,
+  limits: FaultLimits,
 ): FaultSpec {
-  return clockOffset({ machine, by: drawStep(wild.includes(machine), random), ...spell });
+  return clockOffset({ machine, by: drawStep(wild.includes(machine), random, limits), ...spell });
 }
 
 function drawJump(
@@ -128,15 +146,16 @@ function drawJump(
   machine: string,
   wild: readonly string[],
   random: RandomStream,
+  limits: FaultLimits,
 ): FaultSpec {
-  return clockJump({ machine, by: drawStep(wild.includes(machine), random), from });
+  return clockJump({ machine, by: drawStep(wild.includes(machine), random, limits), from });
 }
 
-function drawStep(wild: boolean, random: RandomStream): Duration {
-  const { tameClocks, wildClocks } = parameters;
+function drawStep(wild: boolean, random: RandomStream, limits: FaultLimits): Duration {
+  const { wildClocks } = parameters;
   let size = wildClocks.jump as number;
   if (wild) for (let left = random.below(wildClocks.doublings + 1); left > 0; left -= 1) size *= 2;
-  else size = wholeFrom(random, 1, tameClocks.jump);
+  else size = wholeFrom(random, 1, limits.clockStep);
   return eitherWay(random, size) as Duration;
 }
 
@@ -145,9 +164,10 @@ function drawDrift(
   machine: string,
   wild: readonly string[],
   random: RandomStream,
+  limits: FaultLimits,
 ): FaultSpec {
-  const { tameClocks, wildClocks } = parameters;
-  const most = wild.includes(machine) ? wildClocks.partsPerMillion : tameClocks.partsPerMillion;
+  const { wildClocks } = parameters;
+  const most = wild.includes(machine) ? wildClocks.partsPerMillion : limits.clockDrift;
   const partsPerMillion = eitherWay(random, wholeFrom(random, 1, most));
   return clockDrift({ machine, partsPerMillion, ...spell });
 }

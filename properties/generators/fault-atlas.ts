@@ -6,7 +6,7 @@
 
 import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
 import * as parameters from "./fault-parameters.ts";
-import type { Targets } from "./fault-targets.ts";
+import type { Machine, Targets } from "./fault-targets.ts";
 
 /** The storage machine whose copies a fault destroys, or may destroy together with a crash. */
 export function destroyedBy(spec: FaultSpec): string | undefined {
@@ -18,22 +18,27 @@ export function destroyedBy(spec: FaultSpec): string | undefined {
  * At most one storage machine loses its copies. Around that time, until it has had time to recover,
  * no other is harmed; and what befalls itself before it has recovered makes this time longer.
  */
-export function keepsLastCopies(schedule: readonly FaultSpec[], targets: Targets): boolean {
+export function keepsLastCopies(
+  schedule: readonly FaultSpec[],
+  targets: Targets,
+  rebuild: number = parameters.recovery,
+): boolean {
   const destroyers = schedule.filter((spec) => destroyedBy(spec) !== undefined);
   if (new Set(destroyers.map(destroyedBy)).size > 1) return false;
   // Nobody else has what the only storage machine loses.
   if (destroyers.length > 0 && targets.storage.length === 1) return false;
-  return destroyers.every((destroyer) => leavesOthersAlone(destroyer, schedule, targets));
+  return destroyers.every((destroyer) => leavesOthersAlone(destroyer, schedule, targets, rebuild));
 }
 
 function leavesOthersAlone(
   destroyer: FaultSpec,
   schedule: readonly FaultSpec[],
   targets: Targets,
+  rebuild: number,
 ): boolean {
   const victim = destroyedBy(destroyer)!;
-  const begin = destroyer.from - parameters.recovery;
-  const end = recoveredAt(victim, destroyer, schedule, targets);
+  const begin = destroyer.from - rebuild;
+  const end = recoveredAt(victim, destroyer, schedule, targets, rebuild);
   return schedule
     .filter((spec) => spec.from <= end && endOf(spec) >= begin)
     .every((spec) => harmedBy(spec, targets).every((machine) => machine === victim));
@@ -45,14 +50,15 @@ function recoveredAt(
   destroyer: FaultSpec,
   schedule: readonly FaultSpec[],
   targets: Targets,
+  rebuild: number,
 ): number {
-  let recovered = endOf(destroyer) + parameters.recovery;
+  let recovered = endOf(destroyer) + rebuild;
   const harms = schedule
     .filter((spec) => endOf(spec) >= destroyer.from && harmedBy(spec, targets).includes(victim))
     .sort((one, other) => one.from - other.from || endOf(one) - endOf(other));
   for (const harm of harms) {
     if (harm.from > recovered) break;
-    recovered = Math.max(recovered, endOf(harm) + parameters.recovery);
+    recovered = Math.max(recovered, endOf(harm) + rebuild);
   }
   return recovered;
 }
@@ -84,9 +90,12 @@ function harmedBy(spec: FaultSpec, { storage, zoneOf }: Targets): readonly strin
  * Steps of clocks keep apart from every other clock fault, so that within one lease no two clocks
  * part by more than the bound. `wild` clocks, a minority, are beyond it anyway.
  */
-export function keepsLeaseBound(schedule: readonly FaultSpec[], wild: readonly string[]): boolean {
+export function keepsLeaseBound(
+  schedule: readonly FaultSpec[],
+  wild: readonly string[],
+  apart: number = parameters.tameClocks.apart,
+): boolean {
   const tame = schedule.filter((spec) => isClockFault(spec) && !wild.includes(spec.machine));
-  const { apart } = parameters.tameClocks;
   return tame
     .filter(({ kind }) => kind !== "clock-drift")
     .every((step) =>
@@ -97,5 +106,24 @@ export function keepsLeaseBound(schedule: readonly FaultSpec[], wild: readonly s
     );
 }
 
-const isClockFault = (spec: FaultSpec) =>
+export const isClockFault = (spec: FaultSpec) =>
   spec.kind === "clock-offset" || spec.kind === "clock-drift" || spec.kind === "clock-jump";
+
+/** Leaves out torn and lost writes on machines that do not go down meanwhile, as those have no effect. */
+export function effectiveFaults(
+  schedule: readonly FaultSpec[],
+  machines: readonly Machine[],
+): readonly FaultSpec[] {
+  const takesDown = (spec: FaultSpec, machine: string): boolean =>
+    spec.kind === "zone-outage"
+      ? machines.some(({ name, zone }) => name === machine && zone === spec.zone)
+      : (spec.kind === "crash" || spec.kind === "restart") && spec.machine === machine;
+  return schedule.filter(
+    (spec) =>
+      (spec.kind !== "torn-write" && spec.kind !== "lost-unsynced-writes") ||
+      schedule.some(
+        (other) =>
+          spec.from <= other.from && other.from < spec.until && takesDown(other, spec.machine),
+      ),
+  );
+}

@@ -5,6 +5,7 @@
 
 import { type Kind, kinds } from "../../sim/faults/shapes.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
+import { defaultTiming } from "../timing.ts";
 
 /** Kinds that are drawn at random. Priorities choose an order of events, and are drawn by themselves. */
 export type RandomFaultKind = Exclude<Kind, "priorities">;
@@ -22,19 +23,13 @@ export const quiet = ms(200);
 /** Nothing is wrong for so long at the end; or for a quarter of the run, if that is shorter. */
 export const longestTail = seconds(5);
 
-/**
- * What an emptied replica may take to have everything again. USENIX ATC '22, §3: a few seconds for
- * a log replica; here also for the little data of a simulated one.
- */
-export const recovery = seconds(5);
+/** How long a wiped replica may take to rebuild, unless its system declares another time. */
+export const recovery = defaultTiming.rebuild;
 
-/**
- * Clocks within the bound of the lease: it lasts 2 s and leaves 50 ms to clocks (assumptions; not
- * published). Two clocks 1 % off in opposite directions part by 40 ms in a lease.
- */
+/** The clock errors that a system tolerates, unless it declares others. */
 export const tameClocks = {
-  partsPerMillion: 10_000,
-  jump: ms(20),
+  partsPerMillion: defaultTiming.clockDrift,
+  jump: defaultTiming.clockStep,
   /** Steps keep this far from other clock faults, so that no lease sees both. */
   apart: seconds(3),
 };

@@ -1,16 +1,20 @@
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random.ts";
-import { type Duration, ms } from "../../sim/kernel/time.ts";
+import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
+import { defaultTiming, type Timing } from "../timing.ts";
+import { drawDenseFaults, type FaultContext } from "./dense-faults.ts";
 import { lengthFrom, oneIn, pick, shortLengthFrom, shuffled } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
+import { effectiveFaults } from "./fault-atlas.ts";
 import {
   lasting,
   longestTail,
   pace,
+  quiet,
   type RandomFaultKind,
   randomFaultKinds,
 } from "./fault-parameters.ts";
-import { hasTargetFor, type Machine, type Targets, targetsOf } from "./fault-targets.ts";
+import { hasTargetFor, type Machine, targetsOf } from "./fault-targets.ts";
 import { soundPart } from "./sound-part.ts";
 
 export interface ScheduleOptions {
@@ -33,7 +37,19 @@ export interface ScheduleOptions {
   readonly destructive?: boolean;
   /** A minority of the storage machines have clocks beyond the lease's bound. */
   readonly wildClocks?: boolean;
+  /** The system's timeouts and clock tolerances. Missing fields come from `defaultTiming`. */
+  readonly timing?: Partial<Timing>;
+  /** Faults that the run has in any case. The drawn faults must be survivable together with them. */
+  readonly planned?: readonly FaultSpec[];
+  /** Draw about one fault per failover time, and bursts of related faults, as `fuzz` does. */
+  readonly dense?: boolean;
 }
+
+/** A schedule without an effective fault is drawn again, each time at a higher intensity. */
+const maxDraws = 30;
+
+/** Few faults of the usual lengths fit into a shorter run. It gets the schedule of a longer run, compressed. */
+const shortRun = { below: seconds(8), compressedFrom: seconds(20) };
 
 /**
  * A schedule of faults drawn as a swarm: first half of the kinds are left out, then how often faults
@@ -44,13 +60,57 @@ export interface ScheduleOptions {
  * Throws a RangeError for an intensity that is out of range.
  */
 export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
-  const { random, destructive = false } = options;
-  const targets = targetsOf(options.machines, options.zones);
+  const { random, machines, destructive = false, dense = false, planned = [] } = options;
+  const targets = targetsOf(machines, options.zones);
   const wild = options.wildClocks === true ? minorityOf(targets.storage, random) : [];
-  const drawn = drawCandidates(options, targets, wild);
-  const candidates = destructive ? drawn : drawn.map(honest);
+  const timing = { ...defaultTiming, ...options.timing };
+  const kinds = allowedKinds(options);
+  const scale = timeScale(options);
+  const rules = { wild, destructive, timing, planned, quiet: dense ? 0 : quiet * scale.gaps };
+  let intensity = intensityOf(options);
+  for (let draws = 0; draws < maxDraws && kinds.length > 0; draws += 1) {
+    const context = { random, targets, timing, kinds, wild, intensity, end: healedBy(options) };
+    const drawn = dense ? drawDenseFaults(context) : drawCandidates(context, scale);
+    const schedule = soundPart(destructive ? drawn : drawn.map(honest), targets, rules);
+    if (
+      effectiveFaults([...planned, ...schedule], machines).some((spec) => schedule.includes(spec))
+    )
+      return schedule;
+    intensity = Math.max(intensity, Math.min(1.5 * intensity, 10));
+  }
+  return [];
+}
 
-  return soundPart(candidates, targets, { wild, destructive });
+/** The requested kinds that have a target in this deployment and that the system's clocks allow. */
+export function allowedKinds({
+  kinds = randomFaultKinds,
+  machines,
+  zones,
+  timing,
+}: Pick<ScheduleOptions, "kinds" | "machines" | "zones" | "timing">): readonly RandomFaultKind[] {
+  const targets = targetsOf(machines, zones);
+  const { clockStep, clockDrift } = { ...defaultTiming, ...timing };
+  const isTolerated = (kind: RandomFaultKind): boolean =>
+    !kind.startsWith("clock-") || (kind === "clock-drift" ? clockDrift : clockStep) >= 1;
+  return kinds.filter((kind) => hasTargetFor(kind, targets) && isTolerated(kind));
+}
+
+/** Factors for the gaps and lengths in `fault-parameters.ts`. */
+interface TimeScale {
+  readonly gaps: number;
+  readonly lengths: number;
+}
+
+/** Fits faults to the length of the run and to the system's failover time. */
+export function timeScale({
+  duration,
+  timing,
+}: Pick<ScheduleOptions, "duration" | "timing">): TimeScale {
+  const ratio = (timing?.failover ?? defaultTiming.failover) / defaultTiming.failover;
+  const fit = duration < shortRun.below ? duration / shortRun.compressedFrom : 1;
+  // The usual lengths span a factor of ten, so they also suit timeouts that are half or twice as long.
+  const lengths = ratio >= 0.5 && ratio <= 2 ? 1 : ratio;
+  return { gaps: fit, lengths: Math.min(lengths, duration / shortRun.below) };
 }
 
 /** A disk that lies about its flush breaks what every quorum stands on: only when asked for. */
@@ -58,17 +118,11 @@ export const honest = (spec: FaultSpec): FaultSpec =>
   spec.kind === "lost-unsynced-writes" ? { ...spec, confirmedToo: false } : spec;
 
 function drawCandidates(
-  options: ScheduleOptions,
-  targets: Targets,
-  wild: readonly string[],
+  { random, targets, timing, kinds, wild, intensity, end }: FaultContext,
+  scale: TimeScale,
 ): readonly FaultSpec[] {
-  const { random } = options;
-  const possible = (options.kinds ?? randomFaultKinds).filter((kind) =>
-    hasTargetFor(kind, targets),
-  );
-  const present = possible.filter(() => oneIn(random, 2));
-  const meanGap = lengthFrom(random, pace) / intensityOf(options);
-  const end = healedBy(options);
+  const present = kinds.filter(() => oneIn(random, 2));
+  const meanGap = (lengthFrom(random, pace) * scale.gaps) / intensity;
 
   const drawn: FaultSpec[] = [];
   let from = 0;
@@ -77,9 +131,11 @@ function drawCandidates(
     if (present.length === 0 || from >= end) return drawn;
     const kind = pick(random, present);
     const begin = wholeMs(from);
-    const until = wholeMs(begin + shortLengthFrom(random, lasting[kind]));
-    if (until > end) continue;
-    drawn.push(drawFault(kind, { from: begin, until }, targets, wild, random));
+    const length = shortLengthFrom(random, lasting[kind]) * scale.lengths;
+    // Scaled faults are cut off at the end, because most of them might not fit otherwise.
+    const until = wholeMs(scale.lengths === 1 ? begin + length : Math.min(begin + length, end));
+    if (until > end || (until === begin && lasting[kind].min > 0)) continue;
+    drawn.push(drawFault(kind, { from: begin, until }, targets, wild, random, timing));
   }
 }
 

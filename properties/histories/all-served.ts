@@ -5,6 +5,7 @@ import type { HistoryProperty } from "../property.ts";
 /** No faults, no refusals: what a healthy system owes. */
 export const allServed: HistoryProperty = {
   kind: "history",
+  isNumeric: true,
   name: "all-served",
   statement: "Every request is answered at its first attempt.",
   source: "ATC '22, §6.3 (availability: requests that succeed over requests processed)",

@@ -10,6 +10,7 @@ import type { HistoryProperty } from "../property.ts";
  */
 export const answeredWithin = (limit: Duration): HistoryProperty => ({
   kind: "history",
+  isNumeric: true,
   name: `answered-within-${toMs(limit)}-ms`,
   statement: `No request waits longer than ${toMs(limit)} ms for its answer, retries included.`,
   source: "ATC '22, §6.3, §6.4 (availability as clients see it)",

@@ -6,6 +6,7 @@ import type { HistoryProperty } from "../property.ts";
 /** At no time in the load do clients go without an acknowledged write for longer than `length`. */
 export const outageAtMost = (length: Duration): HistoryProperty => ({
   kind: "history",
+  isNumeric: true,
   name: `outage at most ${toMs(length)} ms`,
   statement: `Clients that write never wait longer than ${toMs(length)} ms for somebody's write to be acknowledged.`,
   source: "claims F2, O1",

@@ -8,6 +8,7 @@ export const servedFrom = (options: {
   readonly share: number;
 }): HistoryProperty => ({
   kind: "history",
+  isNumeric: true,
   name: `served from ${toSeconds(options.from)} s`,
   statement: `From ${toSeconds(options.from)} s on, ${percentText(options.share)} of the attempts are answered.`,
   source: "ATC '22, §6.3 (availability: requests that succeed over requests processed)",

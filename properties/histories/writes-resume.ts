@@ -13,6 +13,7 @@ export const writesResume = (options: {
   readonly within: Duration;
 }): HistoryProperty => ({
   kind: "history",
+  isNumeric: true,
   name: `writes resume within ${toSeconds(options.within)} s`,
   statement: `From ${toSeconds(options.after)} s on, clients never wait longer than ${toSeconds(options.within)} s for somebody's write to be acknowledged.`,
   source: "claim F2; ATC '22, §6.2",

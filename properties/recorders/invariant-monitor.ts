@@ -87,6 +87,9 @@ function watchersOf(monitored: Monitored, first: Step): readonly Watching[] {
 function findingOf({ watcher, wrong }: Monitored): Finding {
   const checked = watcher?.checked ?? 0;
   if (wrong !== undefined) return { verdict: "broken", checked, ...wrong };
+  const stopped = watcher?.stoppedBecause;
+  if (stopped !== undefined)
+    return { verdict: "unknown", checked, reason: stopped, isIncomplete: true };
   if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to look at happened" };
   return { verdict: "holds", checked, reason: "at every event that concerns it" };
 }

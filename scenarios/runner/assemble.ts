@@ -1,6 +1,6 @@
 /** From a scenario's words to a simulation: machines, placements, clients, faults. */
 
-import { driverOf } from "../../properties/system-checks.ts";
+import { driverOf, systemTiming } from "../../properties/system-checks.ts";
 import { storedBefore } from "../../sim/client/recorded-before.ts";
 import type { ClientSettings } from "../../sim/client/settings.ts";
 import { isRecorded, ofTable, type Workload } from "../../sim/client/workload.ts";
@@ -34,6 +34,8 @@ export interface Assembled {
   placements: readonly Placement[];
   readonly network: NetworkSpec;
   readonly schedule: readonly FaultSpec[];
+  /** How many faults of the schedule were drawn at random. Absent if none were requested. */
+  readonly randomFaults?: number;
   readonly faults: readonly Fault[];
   readonly phases: Phases;
 }
@@ -61,9 +63,14 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
     workload !== undefined && isRecorded(workload) && workload.arrivals.log.calls === undefined
       ? lengthOf(workload)
       : (chosen.duration ?? scenario.duration);
-  const auditAt = (duration + (scenario.settle ?? defaultSettle)) as Duration;
-  const phases = { loadEnds: duration, auditAt, end: (auditAt + finalReadsLast) as Duration };
   const { clientSettings: settings, system } = changes;
+  const timing = systemTiming(system);
+  const wantsRandomFaults = scenario.swarm !== undefined || scenario.priorities !== undefined;
+  // The scenario's settle time was chosen for its own faults. Others may need the full recovery time.
+  const minSettle = wantsRandomFaults && chosen.modified?.faults ? timing.recovery : 0;
+  const auditAt = (duration + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
+  const end = (auditAt + (scenario.finalReads ?? finalReadsLast)) as Duration;
+  const phases = { loadEnds: duration, auditAt, end };
   const { retries } = driverOf(system);
   const asking = { zones, workload, tenants, settings, retries, loadEnds: duration };
   const clientGroups = clientGroupsOf(asking);
@@ -74,10 +81,9 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
   const stored = [workload, ...tenants.map((tenant) => tenant.workload)].flatMap(storedBefore);
   const bare = system.deploy({ zones, clients, stored });
   const deployment = { ...bare, machines: [...bare.machines, ...machinesOf(clientGroups)] };
-  const schedule = [
-    ...(chosen.faults ?? scenario.faults),
-    ...randomFaultsOf(scenario, bare, duration, changes.seed),
-  ];
+  const planned = chosen.faults ?? scenario.faults;
+  const drawn = randomFaultsOf(scenario, bare, duration, changes.seed, { timing, planned });
+  const schedule = [...planned, ...drawn];
   const zoneNames = zones.map(({ name }) => name);
   refuseUnknownPromises(chosen.expect);
   refuseUnknownTargets(schedule, { machines: names(deployment), zones: zoneNames });
@@ -92,6 +98,7 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
     ],
     network: networkOf(topology),
     schedule,
+    ...(wantsRandomFaults && { randomFaults: drawn.length }),
     faults: schedule.map(faultOf),
     phases,
   };

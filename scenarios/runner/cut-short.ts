@@ -1,8 +1,4 @@
-/**
- * Any scenario with the first interval of its load alone, so that many seeds of a long one are
- * affordable. What it claims of its whole length cannot be asked of it then: numbers, marks reached,
- * control runs, and checks that name an instant. What holds at any length can.
- */
+/** Shortens the workload of any scenario. See `modifyCase` for the checks that stay on. */
 
 import { acknowledgedWritesSurvive } from "../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
@@ -15,6 +11,7 @@ import type { Property } from "../../properties/property.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import type { Case, Expectation, Scenario, Tenant } from "../scenario.ts";
+import { modifyCase } from "./modified-case.ts";
 
 /** Checks that speak of no instant and no amount. */
 const timeless: ReadonlySet<Property> = new Set<Property>([
@@ -40,13 +37,12 @@ export function cutShort(scenario: Scenario, length: Duration): Scenario {
 }
 
 function shortCase(chosen: Case, length: Duration): Case {
-  const { faults, tenants, duration, expect, ...rest } = chosen;
+  const { faults, tenants, duration, ...rest } = modifyCase(chosen, "workload");
   return {
     ...rest,
     ...(faults === undefined ? {} : { faults: faultsUntil(faults, length) }),
     ...(tenants === undefined ? {} : { tenants: tenantsUntil(tenants, length) }),
     ...(duration === undefined ? {} : { duration: shorter(duration, length) }),
-    expect: expect.filter(isTimeless),
   };
 }
 

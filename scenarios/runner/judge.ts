@@ -1,11 +1,13 @@
 /** Findings against expectations: what a case of a scenario amounts to. */
 
+import type { SkippedCheck } from "../../properties/guarantee.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
 import {
   judgedInTheLog,
   linearizableInTheLog,
 } from "../../properties/histories/linearizable-in-the-log.ts";
 import { secondOpinion } from "../../properties/histories/second-opinion.ts";
+import { messagesConserved } from "../../properties/invariants/messages-conserved.ts";
 import type {
   Finding,
   Invariant,
@@ -15,11 +17,12 @@ import type {
   Verdict,
 } from "../../properties/property.ts";
 import type { PropertyResult } from "../../properties/result.ts";
-import type { History, Operation } from "../../sim/client/history.ts";
+import type { History } from "../../sim/client/history.ts";
 import type { InvariantViolation } from "../../sim/kernel/assert.ts";
 import type { World } from "../../sim/kernel/observer.ts";
 import type { Case, Expectation } from "../scenario.ts";
 import { isOfAnyLength } from "./cut-short.ts";
+import { orderByCause } from "./failure-order.ts";
 
 export interface Evidence {
   readonly invariants: readonly { readonly invariant: Invariant; readonly finding: Finding }[];
@@ -35,12 +38,19 @@ export interface Evidence {
   readonly stopped: InvariantViolation | undefined;
   /** It was stopped for having more events than allowed: nobody knows what would have come. */
   readonly cutShort: boolean;
+  /** The system's guarantees that apply to this run and that the case does not name. */
+  readonly guarantees?: readonly Expectation[];
+  /** How many random faults were injected. Absent if none were requested. */
+  readonly randomFaults?: number | undefined;
 }
 
 export type Finals = ReadonlyMap<Property, Finding>;
 
 /** Judges the states in which a run came to its end. */
-export function judgeFinals({ expect }: Case, { world, marks }: Pick<Evidence, "world" | "marks">) {
+export function judgeFinals(
+  { expect }: Pick<Case, "expect">,
+  { world, marks }: Pick<Evidence, "world" | "marks">,
+) {
   const finals = new Map<Property, Finding>();
   for (const { property } of expect) {
     if (property.kind === "final") finals.set(property, property.judge(world, marks));
@@ -51,35 +61,75 @@ export function judgeFinals({ expect }: Case, { world, marks }: Pick<Evidence, "
 export interface Judged {
   readonly verdict: Verdict;
   readonly properties: readonly PropertyResult[];
+  /** Checks that had nothing to check. */
+  readonly skipped?: readonly SkippedCheck[];
 }
 
 export function judge(chosen: Case, evidence: Evidence): Judged {
+  const guarantees = (evidence.guarantees ?? []).flatMap((each) => expected(each, evidence));
   const found = [
     ...assertions(evidence),
     ...chosen.expect.flatMap((expectation) => expected(expectation, evidence)),
+    ...guarantees,
     ...evidence.invariants.filter(hadOccasion).map(({ invariant, finding }) => {
       const because = chosen.breaksInvariants?.[invariant.name];
       return result(invariant, finding, because === undefined ? "holds" : "broken", because);
     }),
   ];
-  // Without a write, checks of writes have nothing to look at, and are left out.
-  const properties =
-    chosen.isUnderAnotherLoad === true && readsAlone(evidence.history)
-      ? found.filter(({ verdict, checked }) => verdict !== "unknown" || checked > 0)
-      : found;
-  return { verdict: worst(properties.map(met)), properties };
+  // A scenario must exercise the checks that it names, but only with its own faults and workload.
+  const isModified = chosen.modified !== undefined || chosen.isUnderAnotherLoad === true;
+  const allAreOptional =
+    isModified && evidence.stopped === undefined && ranWorkload(evidence.history);
+  const skipped = (allAreOptional ? found : guarantees).filter(hadNothingToCheck);
+  const checked = found.filter((row) => !skipped.includes(row));
+  const properties = orderByCause([...checked, ...missingEvidence(checked, evidence)]);
+  return {
+    verdict: worst(properties.map(met)),
+    properties,
+    skipped: skipped.map(({ name, reason }) => ({ name, reason })),
+  };
 }
 
-const reads = new Set<Operation["kind"]>(["get", "query", "scan", "transact-get"]);
+const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
+  expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;
 
-/** Whether clients only read, and had answers. */
-const readsAlone = ({ operations }: History): boolean =>
-  !operations.some(({ phase, kind }) => phase === "load" && !reads.has(kind)) &&
-  operations.some(({ phase, outcome }) => phase === "load" && outcome === "ok");
+const ranWorkload = ({ operations }: History): boolean =>
+  operations.some(({ phase }) => phase === "load") &&
+  operations.some(({ outcome }) => outcome === "ok");
+
+/** Rows that make a run unknown when it would otherwise pass without having tested anything. */
+function missingEvidence(
+  rows: readonly PropertyResult[],
+  { randomFaults }: Evidence,
+): PropertyResult[] {
+  const missing = (name: string, statement: string, reason: string): PropertyResult =>
+    result(
+      { name, kind: "sometimes", statement, source: "guard against a run that tests nothing" },
+      { verdict: "unknown", checked: 0, reason },
+      "holds",
+      undefined,
+    );
+  const found: PropertyResult[] = [];
+  if (randomFaults === 0) {
+    const reason =
+      "no random fault fits this run; use a longer workload or allow more kinds of fault";
+    found.push(
+      missing("faults-injected", "A run with random faults injects at least one.", reason),
+    );
+  }
+  if (rows.every(({ name }) => name === messagesConserved.name)) {
+    const reason = "only the simulator was checked; declare guarantees or add checks to `expect`";
+    found.push(missing("system-checked", "At least one check examines the system.", reason));
+  }
+  return found;
+}
 
 /** Where there was none, a case that wants it all the same says so among its expectations. */
 const hadOccasion = ({ invariant, finding }: Evidence["invariants"][number]): boolean =>
-  invariant.onOccasion !== true || finding.checked > 0 || finding.verdict === "broken";
+  invariant.onOccasion !== true ||
+  finding.checked > 0 ||
+  finding.verdict === "broken" ||
+  finding.isIncomplete === true;
 
 /** What one row says of its expectation: a control run that does not break has shown nothing. */
 export function met({ expected: wanted, verdict }: PropertyResult): Verdict {
@@ -179,7 +229,16 @@ function result(
 ): PropertyResult {
   const { verdict, checked, reason, at, operations = [], order = [] } = finding;
   const what = { name, kind, statement, source, expected: wanted, because };
-  return { ...what, verdict, checked, reason, at, operations, order };
+  return {
+    ...what,
+    verdict,
+    checked,
+    reason,
+    at,
+    operations,
+    order,
+    ...(finding.isIncomplete && { isIncomplete: true }),
+  };
 }
 
 /** A failed assertion ends the run, so it is a row of its own; so is a run cut short. */

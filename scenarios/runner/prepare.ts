@@ -3,7 +3,7 @@
 import { peakBefore } from "../../sim/client/recorded-before.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import type { Case, Scenario } from "../scenario.ts";
+import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { clientSettingsOf } from "./client-settings.ts";
 
@@ -23,9 +23,10 @@ export interface Prepared {
 
 /** Every case, ready to run. */
 export function prepare(
-  scenario: Scenario,
+  source: Scenario,
   { seed, changes, workload }: Preparation,
 ): readonly Prepared[] {
+  const scenario = resolveScenario(source, { seed, changes });
   const ofClient: Record<string, string> = {};
   const ofSystem: Record<string, string> = {};
   for (const [name, text] of Object.entries(changes)) {

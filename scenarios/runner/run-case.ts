@@ -25,6 +25,8 @@ import { invariantsFor } from "./invariants-for.ts";
 import { type Judged, judge, judgeFinals } from "./judge.ts";
 import { noteStored } from "./note-stored.ts";
 import { numbersOf, ownNumbers } from "./numbers-of.ts";
+import { collectEvidence } from "./run-evidence.ts";
+import { selectChecks } from "./select-checks.ts";
 import { sentenceOf } from "./sentence.ts";
 import { systemRoles } from "./system-roles.ts";
 import { watchAgain } from "./watch-again.ts";
@@ -103,7 +105,12 @@ export function runCase(
   const stopped = runPhases(simulation, assembled, options);
   const { world, marks: left } = simulation;
   const invariants = watch.findings(world);
-  const finals = stopped === undefined ? judgeFinals(chosen, { world, marks: left }) : undefined;
+  const outcome = { history: history.history(), world, marks: left };
+  const { expect, guarantees, skipped } = selectChecks(chosen, assembled, outcome);
+  const finals =
+    stopped === undefined
+      ? judgeFinals({ expect: [...expect, ...guarantees] }, outcome)
+      : undefined;
   const own = ownNumbers(simulation, history, recorders);
   const usage = meter?.usage({
     history: history.history(),
@@ -115,17 +122,20 @@ export function runCase(
   // Nothing below reads states, and judging a long history needs the memory.
   simulation.forgetStates();
   const measures = numbersOf(simulation, assembled, history, own());
-  const judged = judge(chosen, {
-    invariants,
-    ...(finals === undefined ? {} : { finals }),
-    history: history.history(),
-    world,
-    marks: left,
-    measures,
-    others: options.others,
-    stopped,
-    cutShort: simulation.events > (options.maxEvents ?? Number.POSITIVE_INFINITY),
-  });
+  const judged = judge(
+    { ...chosen, expect },
+    {
+      ...outcome,
+      guarantees,
+      randomFaults: assembled.randomFaults,
+      invariants,
+      ...(finals === undefined ? {} : { finals }),
+      measures,
+      others: options.others,
+      stopped,
+      cutShort: simulation.events > (options.maxEvents ?? Number.POSITIVE_INFINITY),
+    },
+  );
   const load = history.history().operations.filter(({ phase }) => phase === "load");
   const seen = history.history().operations.filter(({ phase }) => phase !== "audit");
   const curves = [
@@ -134,6 +144,10 @@ export function runCase(
   ];
   const result: CaseResult = {
     ...resultOf(name, assembled, { simulation, fingerprint }, measures, judged),
+    evidence: collectEvidence(assembled, outcome.history, simulation.now, [
+      ...skipped,
+      ...(judged.skipped ?? []),
+    ]),
     ...(curves.length === 0 ? {} : { staleness: curves }),
     ...(system.warnings === undefined ? {} : { warnings: system.warnings }),
   };

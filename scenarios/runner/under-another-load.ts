@@ -1,11 +1,8 @@
-/**
- * Any scenario under a load from elsewhere. What it claims of its own load cannot be asked of another
- * one: numbers, coverage points, checks that name an instant, control runs. What holds under any can.
- */
+/** Prepares any scenario for another workload. See `modifyCase` for the checks that stay on. */
 
-import type { Expectation, Scenario } from "../scenario.ts";
-import { isTimeless } from "./cut-short.ts";
+import type { Scenario } from "../scenario.ts";
 import { mainCases } from "./main-cases.ts";
+import { modifyCase } from "./modified-case.ts";
 
 export function underAnotherLoad(scenario: Scenario): Scenario {
   // Its answer is about its own load, too.
@@ -13,13 +10,8 @@ export function underAnotherLoad(scenario: Scenario): Scenario {
   return {
     ...rest,
     cases: cases.map((chosen) => ({
-      ...chosen,
-      expect: chosen.expect.filter(isOfAnyLoad),
+      ...modifyCase(chosen, "workload"),
       isUnderAnotherLoad: true,
     })),
   };
 }
-
-const isOfAnyLoad = (expectation: Expectation): boolean =>
-  isTimeless(expectation) ||
-  (expectation.property.kind === "final" && expectation.property.isOfAnyLoad === true);

@@ -1,25 +1,23 @@
-/**
- * Any scenario with faults drawn from the seed on top of its own. What it claims under its own
- * faults cannot be asked of it then; that no invariant breaks can.
- */
+/** Adds faults drawn from the seed to any scenario. See `modifyCase` for the checks that stay on. */
 
 import type { Case, Scenario } from "../scenario.ts";
+import { modifyCase } from "./modified-case.ts";
 
 /** `intensity`: how much worse than usual (1). Cases with an injected bug are left out. */
 export const underRandomFaults = (scenario: Scenario, intensity: number): Scenario => ({
-  ...byInvariants(scenario),
+  ...withSoundCases(scenario),
   swarm: { ...scenario.swarm, intensity },
 });
 
 /** `depth`: how many orders of urgency a run sees. Cases with an injected bug are left out. */
 export const byPriorities = (scenario: Scenario, depth: number): Scenario => ({
-  ...byInvariants(scenario),
+  ...withSoundCases(scenario),
   priorities: depth,
 });
 
-const byInvariants = (scenario: Scenario): Scenario => ({
+const withSoundCases = (scenario: Scenario): Scenario => ({
   ...scenario,
-  cases: scenario.cases.filter(isSound).map((chosen) => ({ ...chosen, expect: [] })),
+  cases: scenario.cases.filter(isSound).map((chosen) => modifyCase(chosen, "faults")),
 });
 
 export const isSound = ({ system, breaksInvariants }: Case): boolean =>

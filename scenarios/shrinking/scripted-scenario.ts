@@ -16,7 +16,7 @@ export function scriptedScenario(
   script: Script,
   property: string,
 ): Scenario {
-  const { workload, tenants, swarm: _swarm, ...rest } = scenario;
+  const { workload, tenants, swarm: _swarm, priorities: _priorities, ...rest } = scenario;
   const { faults: _f, workload: ownLoad, tenants: ownTenants, duration: _d, ...kept } = chosen;
   const load = ownLoad ?? workload;
   const asking = ownTenants ?? tenants ?? [];

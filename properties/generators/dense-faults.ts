@@ -1,0 +1,164 @@
+/**
+ * Faults for short fuzz runs. All lengths are relative to the system's failover time. Besides single
+ * faults there are bursts of related faults, which independent draws would almost never line up.
+ */
+
+import { clog } from "../../sim/faults/clog.ts";
+import { crash } from "../../sim/faults/crash.ts";
+import { cut } from "../../sim/faults/cut.ts";
+import { oneWayCut } from "../../sim/faults/one-way-cut.ts";
+import { pause } from "../../sim/faults/pause.ts";
+import { restart } from "../../sim/faults/restart.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import type { Spell } from "../../sim/faults/spell.ts";
+import type { RandomStream } from "../../sim/kernel/random.ts";
+import { type Duration, ms } from "../../sim/kernel/time.ts";
+import type { Timing } from "../timing.ts";
+import { oneIn, pick, shuffled, wholeFrom } from "./draw.ts";
+import { drawFault } from "./draw-fault.ts";
+import type { RandomFaultKind } from "./fault-parameters.ts";
+import type { Targets } from "./fault-targets.ts";
+
+export interface FaultContext {
+  readonly random: RandomStream;
+  readonly targets: Targets;
+  readonly timing: Timing;
+  /** The kinds that may be drawn. */
+  readonly kinds: readonly RandomFaultKind[];
+  /** Machines whose clocks may exceed the system's tolerance. */
+  readonly wild: readonly string[];
+  readonly intensity: number;
+  /** Every fault ends by this time, in µs. */
+  readonly end: number;
+}
+
+type Burst = (context: FaultContext, from: number) => readonly FaultSpec[];
+
+/** Bounds the schedule when the failover time is tiny compared with the run. */
+const maxEpisodes = 40;
+
+/** Returns candidates in order of start time. Each seed omits about half of the kinds and bursts. */
+export function drawDenseFaults(context: FaultContext): readonly FaultSpec[] {
+  const { random, timing, end, intensity } = context;
+  // A wipe excludes most faults around it, so it would otherwise thin out too many runs.
+  const kinds = context.kinds.filter((kind) => oneIn(random, kind === "wipe" ? 3 : 2));
+  const bursts = [rollingOutage, powerFailure, restartsDuringFailover].filter(() =>
+    oneIn(random, 2),
+  );
+  const gap = timing.failover * pick(random, [0.5, 1, 1, 2, 4]);
+  const meanGap = Math.max(Math.min(gap, end / 2), end / maxEpisodes) / intensity;
+  const nextGap = (): number => 1 + random.below(Math.ceil(2 * meanGap));
+  const drawn: FaultSpec[] = [];
+  for (let from = nextGap(); from < end; from += nextGap()) {
+    if (bursts.length > 0 && oneIn(random, 3)) {
+      drawn.push(...pick(random, bursts)(context, from));
+      from += timing.failover / intensity;
+    } else if (kinds.length > 0) drawn.push(singleFault(context, pick(random, kinds), from));
+  }
+  return drawn
+    .filter(({ kind, from }) => from + ms(1) <= end && context.kinds.some((each) => each === kind))
+    .sort((one, other) => one.from - other.from);
+}
+
+/** These leave the system available, so they can last through several failovers. */
+const background: ReadonlySet<RandomFaultKind> = new Set([
+  "packet-loss",
+  "duplication",
+  "reordering",
+  "slow-link",
+  "slow-disk",
+  "lost-unsynced-writes",
+  "torn-write",
+  "clock-offset",
+  "clock-drift",
+]);
+
+function singleFault(context: FaultContext, kind: RandomFaultKind, from: number): FaultSpec {
+  const { random, targets, wild, timing } = context;
+  const length = drawLength(
+    context,
+    background.has(kind) ? [1, 2, 4, 8] : [1 / 16, 1 / 4, 1, 2, 3],
+  );
+  const max = Math.ceil(drawLength(context, [1 / 32, 1 / 8, 1 / 4, 1])) as Duration;
+  const delay = { min: Math.ceil(max / 2) as Duration, max };
+  return drawFault(kind, interval(context, from, length), targets, wild, random, {
+    ...timing,
+    delay,
+  });
+}
+
+/** Takes out one replica after another, so that leadership changes in quick succession. */
+const rollingOutage: Burst = (context, start) => {
+  const order = shuffled(context.random, replicas(context));
+  let from = start;
+  return Array.from({ length: wholeFrom(context.random, 2, 5) }, (_, turn) => {
+    const length = drawLength(context, [1, 1.5, 2]);
+    const fault = takeOut(context, order[turn % order.length]!, interval(context, from, length));
+    from += length * pick(context.random, [0.75, 1, 1, 1.125]);
+    return fault;
+  });
+};
+
+/** Crashes several replicas at once while their disks have unflushed writes. */
+const powerFailure: Burst = (context, from) => {
+  const { random, targets } = context;
+  const all = shuffled(random, replicas(context));
+  const lead = drawLength(context, [1 / 4, 1]);
+  const before = interval(context, from, lead + ms(2));
+  return all
+    .slice(0, wholeFrom(random, 1, all.length))
+    .flatMap((machine) => [
+      ...(
+        ["slow-disk", pick(random, ["torn-write", "lost-unsynced-writes"] as const)] as const
+      ).map((kind) => drawFault(kind, before, { ...targets, storage: [machine] }, [], random)),
+      crash({
+        machine,
+        ...interval(context, from + lead, drawLength(context, [1 / 16, 1 / 2, 2])),
+      }),
+    ]);
+};
+
+/** Restarts the other replicas while one is out, so that they must remember their votes and leases. */
+const restartsDuringFailover: Burst = (context, from) => {
+  const { random } = context;
+  const [first, ...others] = shuffled(random, replicas(context));
+  const length = drawLength(context, [2, 3]);
+  const restarts = Array.from({ length: others.length === 0 ? 0 : wholeFrom(random, 1, 5) }, () =>
+    restart({
+      machine: pick(random, others),
+      ...interval(context, from + random.below(Math.ceil(length)), 0),
+    }),
+  );
+  return [takeOut(context, first!, interval(context, from, length)), ...restarts];
+};
+
+/** The network faults separate the machine from its peers only: clients can still reach a stale leader. */
+function takeOut(context: FaultContext, machine: string, during: Spell): FaultSpec {
+  const peers = replicas(context).filter((other) => other !== machine);
+  const local = [() => crash({ machine, ...during }), () => pause({ machine, ...during })];
+  const network = [
+    () => cut({ groups: [[machine], peers], ...during }),
+    () => cut({ groups: [[machine], context.targets.zones], ...during }),
+    () => oneWayCut({ senders: [machine], receivers: peers, ...during }),
+    () => oneWayCut({ senders: peers, receivers: [machine], ...during }),
+    () => clog({ between: [[machine], peers], ...during }),
+  ];
+  return pick<() => FaultSpec>(
+    context.random,
+    peers.length === 0 ? local : [...local, ...network],
+  )();
+}
+
+const replicas = ({ targets: { storage, servers } }: FaultContext): readonly string[] =>
+  storage.length > 0 ? storage : servers;
+
+/** Between half and all of one of these multiples of the failover time. */
+const drawLength = ({ random, timing }: FaultContext, multiples: readonly number[]): number =>
+  (timing.failover * pick(random, multiples) * wholeFrom(random, 50, 100)) / 100;
+
+/** In whole milliseconds, at least one long. */
+function interval({ end }: FaultContext, from: number, length: number): Spell {
+  const start = Math.floor(from / 1_000);
+  const stop = Math.floor(Math.min(from + length, end) / 1_000);
+  return { from: ms(start), until: ms(Math.max(start + 1, stop)) };
+}

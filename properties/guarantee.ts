@@ -1,0 +1,56 @@
+/** The guarantees that a system declares. The runner checks them in every run, whatever the scenario expects. */
+
+import type { History } from "../sim/client/history.ts";
+import type { Workload } from "../sim/client/workload.ts";
+import type { FaultSpec } from "../sim/faults/schedule.ts";
+import type { Duration } from "../sim/kernel/time.ts";
+import type { MachineSpec } from "../sim/kernel/topology.ts";
+import type { FinalProperty, HistoryProperty, World } from "./property.ts";
+
+export interface Guarantee {
+  /**
+   * "convergence" and "recovery" are checked only if the run gives the system its recovery time.
+   * "consistency" is any guarantee that has no kind of its own, such as monotonic reads.
+   */
+  readonly kind:
+    | "linearizability"
+    | "isolation"
+    | "durability"
+    | "convergence"
+    | "recovery"
+    | "consistency";
+  readonly property: HistoryProperty | FinalProperty;
+  /** The consistency levels and faults for which it holds, as the manual prints them. */
+  readonly scope: string;
+  /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */
+  isRelevant?(run: RunConditions): boolean;
+  /** Why the system does not give this guarantee in this run, or undefined if it does. */
+  exemption?(run: RunConditions): string | undefined;
+  /** Names of scenario checks that depend on this guarantee and therefore share its exemption. */
+  readonly covers?: readonly string[];
+}
+
+/** A finished run, for deciding which guarantees apply to it. */
+export interface RunConditions {
+  readonly settings: SettingValues;
+  /** The faults that started before the workload ended. */
+  readonly faults: readonly FaultSpec[];
+  readonly machines: readonly MachineSpec[];
+  /** A shrunk run has recorded workloads, so `history` is the better source for request types. */
+  readonly workloads: readonly Workload[];
+  readonly history: History;
+  readonly world: World;
+  readonly marks: ReadonlyMap<string, number>;
+  readonly loadEnds: Duration;
+  /** The idle time between the workload and the final reads. */
+  readonly settle: Duration;
+}
+
+/** A system's settings by name, as `--set` spells their values. */
+export type SettingValues = Readonly<Record<string, string>>;
+
+/** A check that a run left out. */
+export interface SkippedCheck {
+  readonly name: string;
+  readonly reason: string;
+}

@@ -1,0 +1,55 @@
+import type { History, Operation } from "../../sim/client/history.ts";
+import { counted } from "../../sim/parts/counted.ts";
+import type { HistoryProperty } from "../property.ts";
+
+export const recoversAfterHealing: HistoryProperty = {
+  kind: "history",
+  needsAudit: true,
+  name: "recovers-after-healing",
+  statement: "After all faults have healed, the system responds to strong reads again.",
+  source: "liveness after healing, as in TigerBeetle's VOPR",
+
+  judge(history) {
+    const { answered, failed } = classifyFinalReads(history);
+    const checked = answered + failed.length;
+    const [first] = failed;
+    if (first !== undefined) {
+      return {
+        verdict: "broken",
+        checked,
+        reason: `${failed.length} of ${counted(checked, "item")} could not be read after all faults had healed; the first was ${first.key} (${first.error ?? "no response"})`,
+        at: first.invoked,
+        operations: failed.slice(0, 10).map(({ request }) => request),
+      };
+    }
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no final read completed" };
+    return {
+      verdict: "holds",
+      checked,
+      reason: `all ${counted(checked, "final read")} got a response`,
+    };
+  },
+};
+
+/**
+ * Counts the items whose final read got a response, and lists the first failed attempt for each other item.
+ * Throttling is a response. An item whose only attempt was still in flight when the run ended counts as
+ * failed only if its client got no response at all.
+ */
+export function classifyFinalReads({ operations }: History): {
+  readonly answered: number;
+  readonly failed: readonly Operation[];
+} {
+  const reads = operations.filter(({ phase }) => phase === "audit");
+  const responses = reads.filter(
+    ({ outcome, throttle }) => outcome === "ok" || throttle !== undefined,
+  );
+  const answered = new Set(responses.map(({ key }) => key));
+  const served = new Set(responses.map(({ client }) => client));
+  const failed = new Map<string, Operation>();
+  for (const read of reads) {
+    const isInFlight = read.error === undefined && served.has(read.client);
+    if (!isInFlight && !answered.has(read.key) && !failed.has(read.key)) failed.set(read.key, read);
+  }
+  return { answered: answered.size, failed: [...failed.values()] };
+}

@@ -1,10 +1,15 @@
+import { availableParallelism } from "node:os";
 import { compile } from "./scripts/compile.js";
 import { sourceFolders } from "./scripts/paths.js";
 
 await compile();
 
+// Set by scripts/run-tests.js.
+const batches = process.env.TEST_BATCHES;
+
 export default {
-  files: [`{${sourceFolders}}/**/*.test.ts`],
+  files: [batches ? `dist-test/${batches}/*.js` : `{${sourceFolders}}/**/*.test.ts`],
+  concurrency: availableParallelism(),
   extensions: { js: true, ts: "commonjs" },
   require: ["./scripts/ava-setup.js"],
   timeout: "15m",

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import test from "ava";
 import { desk } from "./commands.test-helper.ts";
 
-test("bash completes commands, scenarios and the options of a command", async (t) => {
+test("bash completes commands, scenarios and the options of a command [needs bash]", async (t) => {
   const { code, out } = await desk(t).type("completion", "bash");
   t.is(code, 0);
   const complete = (...line: readonly string[]): readonly string[] => {

@@ -29,7 +29,7 @@ for (const words of [
   ["site"],
   ["completion"],
 ]) {
-  test(`what quorate ${[...words, "--help"].join(" ")} shows is what comes out`, async (t) => {
+  test(`what quorate ${[...words, "--help"].join(" ")} shows is what comes out [long]`, async (t) => {
     const { out } = await desk(t).type(...words, "--help");
     t.true((await typeAll(t, withScenarios(t), out, 2)) > 0);
   });
@@ -38,29 +38,35 @@ for (const words of [
 for (const page of [
   "command-line",
   "my-table",
-  "questions",
   "comparison",
   "films",
   "sweeps",
   "histories",
   "mistakes",
 ]) {
-  test(`what docs/${page}.md shows is what comes out`, async (t) => {
-    const whole = readFileSync(new URL(`../docs/${page}.md`, import.meta.url), "utf8");
-    const text = page === "questions" ? someOf(whole) : whole;
-    const place = withScenarios(t);
-    // As in a checkout, without writing there.
-    const files = new URL("../docs/example", import.meta.url);
-    cpSync(files, join(place.directory, "docs/example"), { recursive: true });
-    t.true((await typeAll(t, place, text, 0)) > 0);
-  });
+  test(`what docs/${page}.md shows is what comes out [long]`, (t) =>
+    checkExamples(t, readPage(page)));
 }
 
-/** All questions take ten minutes of processor time: one in eight, or all with EVERY_QUESTION=1. */
-const someOf = (text: string): string =>
-  process.env.EVERY_QUESTION === "1"
-    ? text
-    : text
-        .split("\n### ")
-        .filter((_, index) => index % 8 === 1)
-        .join("\n### ");
+const [, ...answers] = readPage("questions").split("\n### ");
+for (const answer of answers) {
+  test(`docs/questions.md: ${answer.split("\n")[0]} [long]`, (t) => checkExamples(t, answer));
+}
+
+test("every command in docs/questions.md belongs to an answer that is tested", (t) => {
+  const countCommands = (text: string): number => text.split("$ npx quorate ").length - 1;
+  t.true(answers.length > 0);
+  t.is(countCommands(answers.join("")), countCommands(readPage("questions")));
+});
+
+function readPage(page: string): string {
+  return readFileSync(new URL(`../docs/${page}.md`, import.meta.url), "utf8");
+}
+
+async function checkExamples(t: ExecutionContext, text: string): Promise<void> {
+  const place = withScenarios(t);
+  // The examples refer to files of the checkout, but must not write there.
+  const files = new URL("../docs/example", import.meta.url);
+  cpSync(files, join(place.directory, "docs/example"), { recursive: true });
+  t.true((await typeAll(t, place, text, 0)) > 0);
+}

@@ -18,7 +18,7 @@ import { settingsPage } from "./settings-page.test-helper.ts";
 const root = new URL("../", import.meta.url);
 const scenarios = new URL("scenarios/", root);
 
-test.serial("every command of the README does what it says", async (t) => {
+test.serial("every command of the README does what it says [long]", async (t) => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-readme-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   // As in a checkout, without writing there.

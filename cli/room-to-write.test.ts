@@ -28,20 +28,20 @@ for (const [line, sentence] of [
   });
 }
 
-if (platform === "linux") {
-  test("nothing runs where there is no room for a file", async (t) => {
-    const { directory } = desk(t);
-    const quorate = [process.execPath, ...cliArguments];
-    const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];
-    // Files of at most a few KB, as if the disk were full behind them.
-    const shell = ["-c", 'ulimit -f 8 && exec "$@"', "sh", ...quorate, ...words];
-    const said = await new Promise((resolve) => {
-      execFile("sh", shell, { cwd: directory }, (error, out, err) =>
-        resolve({ code: error?.code, out, err }),
-      );
-    });
-    const why = "the file would be larger than allowed";
-    t.deepEqual(said, { code: 254, out: "", err: `quorate: cannot write into kept: ${why}\n` });
-    t.deepEqual(readdirSync(directory), []);
+const testOnLinux = platform === "linux" ? test : test.skip;
+
+testOnLinux("nothing runs where there is no room for a file [needs sh]", async (t) => {
+  const { directory } = desk(t);
+  const quorate = [process.execPath, ...cliArguments];
+  const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];
+  // Files of at most a few KB, as if the disk were full behind them.
+  const shell = ["-c", 'ulimit -f 8 && exec "$@"', "sh", ...quorate, ...words];
+  const said = await new Promise((resolve) => {
+    execFile("sh", shell, { cwd: directory }, (error, out, err) =>
+      resolve({ code: error?.code, out, err }),
+    );
   });
-}
+  const why = "the file would be larger than allowed";
+  t.deepEqual(said, { code: 254, out: "", err: `quorate: cannot write into kept: ${why}\n` });
+  t.deepEqual(readdirSync(directory), []);
+});

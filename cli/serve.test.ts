@@ -10,6 +10,7 @@ import {
   PutItemCommand,
 } from "@aws-sdk/client-dynamodb";
 import test, { type ExecutionContext } from "ava";
+import { findPythonWithBoto3 } from "../scripts/requirements.js";
 import { desk } from "./commands.test-helper.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
@@ -190,30 +191,30 @@ print(sorted(table.get_item(Key={"id": "p-1"}, ConsistentRead=True)["Item"]["tag
 `;
 
 const cases = [
-  { name: "boto3", command: ["python3", "-c", python], expected: /^\['a', 'b'\]/ },
+  {
+    name: "boto3",
+    needs: "boto3",
+    command: () => [findPythonWithBoto3()!, "-c", python],
+    expected: /^\['a', 'b'\]/,
+  },
   {
     name: "the aws command line",
-    command: ["aws", "dynamodb", "list-tables", "--output", "text", "--endpoint-url"],
+    needs: "aws",
+    command: () => ["aws", "dynamodb", "list-tables", "--output", "text", "--endpoint-url"],
     expected: /^TABLENAMES\s+orders/,
   },
 ];
 
-for (const { name, command, expected } of cases) {
-  test(`${name} talks to it, checksums and all`, async (t) => {
+for (const { name, needs, command, expected } of cases) {
+  test(`${name} talks to it, checksums and all [needs ${needs}]`, async (t) => {
     const { url, end, code } = await serve(t);
-    const { out, isMissing } = await run([...command, url]);
-    if (isMissing) t.log(`${name} is not installed, so it was not tried`);
-    else t.regex(out, expected);
-    t.pass();
-    end();
+    const out = await run([...command(), url]).finally(end);
     await code;
+    t.regex(out, expected);
   });
 }
 
-function run([program = "", ...words]: readonly string[]): Promise<{
-  out: string;
-  isMissing: boolean;
-}> {
+function run([program = "", ...words]: readonly string[]): Promise<string> {
   const own = { AWS_ACCESS_KEY_ID: "any", AWS_SECRET_ACCESS_KEY: "any", AWS_REGION: "us-east-1" };
   const child = spawn(program, words, {
     env: {
@@ -225,8 +226,8 @@ function run([program = "", ...words]: readonly string[]): Promise<{
   });
   let out = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (piece) => (out += piece));
-  return new Promise((resolve) => {
-    child.on("error", () => resolve({ out, isMissing: true }));
-    child.on("close", () => resolve({ out, isMissing: /No module named .?boto3/.test(out) }));
+  return new Promise((resolve, reject) => {
+    child.on("error", reject);
+    child.on("close", () => resolve(out));
   });
 }

@@ -34,9 +34,8 @@ test("runs and sweeps are listed, earlier versions' too, and what is stored late
   t.regex(list(), /3 runs and 2 sweeps/);
 });
 
-test("the list can be searched and sorted", async (t) => {
+test("the list can be searched and sorted [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
-  if (browser === undefined) return;
   const { type, directory } = desk(t);
   for (const seed of ["10", "9"])
     await type("run", "all-well", "--seed", seed, "--out", `runs/${seed}`);

@@ -41,10 +41,9 @@ const results = ({ directory }: Desk, folder: string): string =>
 const scenarios = new URL("../scenarios/", import.meta.url);
 const words = ["sweep", "healthy-day", "--seeds", "1..200", "--for", "100ms", "--quiet"];
 
-test("whoever is killed, worker, coordinator or server, the results are those of a local sweep", async (t) => {
+test("whoever is killed, worker, coordinator or server, the results are those of a local sweep [needs redis-server]", async (t) => {
   t.timeout(300_000);
   const server = await startServer(t);
-  if (server === undefined) return;
   const place = desk(t).with({ scenarios });
   const journal = join(place.directory, "far/journal.jsonl");
   const lines = (): number =>

@@ -19,7 +19,7 @@ import {
 } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { output, root, sourceFolders, toCompiledUrl } from "./paths.js";
+import { compiledFastCheckAva, output, root, sourceFolders, toCompiledUrl } from "./paths.js";
 
 const manifest = new URL("manifest.json", output);
 
@@ -37,7 +37,7 @@ export async function compile() {
   const compiler = createHash("sha256")
     .update(root.href)
     .update(readFileSync(new URL("transpile.js", import.meta.url)))
-    .update(readFileSync(new URL("node_modules/esbuild/package.json", root)))
+    .update(readFileSync(new URL("package-lock.json", root)))
     .digest("hex")
     .slice(0, 8);
   const previous = existsSync(manifest) ? JSON.parse(readFileSync(manifest, "utf8")) : {};
@@ -62,6 +62,8 @@ export async function compile() {
       else rmSync(target, { force: true });
     }),
   );
+  const adapter = new URL(import.meta.resolve("@fast-check/ava"));
+  writeAtomically(compiledFastCheckAva, await transpile(readFileSync(adapter, "utf8"), adapter));
   writeAtomically(manifest, JSON.stringify(current));
 }
 
@@ -71,7 +73,7 @@ export async function compile() {
  * @param {URL} url
  * @param {string} text
  */
-export function writeAtomically(url, text) {
+function writeAtomically(url, text) {
   const file = fileURLToPath(url);
   const temporary = `${file}.${randomUUID()}`;
   mkdirSync(dirname(file), { recursive: true });

@@ -2,6 +2,7 @@ import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { tokenizer } from "acorn";
 import { transform } from "esbuild";
+import { compiledFastCheckAva } from "./paths.js";
 
 /**
  * Converts one TypeScript module to JavaScript that imports the compiled copies of other modules.
@@ -62,6 +63,8 @@ function rewriteImports(code, source) {
  * @param {URL} source
  */
 function rewriteSpecifier(specifier, source) {
+  if (specifier === "ava") return new URL("declare-tests.js", import.meta.url).href;
+  if (specifier === "@fast-check/ava") return compiledFastCheckAva.href;
   if (!specifier.startsWith(".")) return specifier;
   return specifier.endsWith(".ts")
     ? specifier.replace(/ts$/, "js")

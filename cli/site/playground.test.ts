@@ -7,12 +7,11 @@ import { describeScenarios } from "../describe-scenarios.ts";
 import { bundlePlayground } from "./bundle-playground.ts";
 import { playgroundPage } from "./playground-page.ts";
 
-test("a browser simulates what Node does, event for event, and a zone can be cut off", async (t) => {
+test("a browser simulates what Node does, event for event, and a zone can be cut off [needs chromium]", async (t) => {
   const scenarios = new URL("../../scenarios/", import.meta.url);
   const text = playgroundPage(await describeScenarios({ scenarios }), await bundlePlayground());
   t.true(gzip(new TextEncoder().encode(text)).length < 1_000_000);
   const browser = await openBrowser(t);
-  if (browser === undefined) return;
   const hash = "#scenario=leader-crash&seed=7";
   const { page, errors, requests } = await openPage(t, browser, text, { hash });
   const answered = async (): Promise<string | null> => {

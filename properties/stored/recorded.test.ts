@@ -1,15 +1,13 @@
 /**
  * Recorded histories of real systems with the verdicts of other checkers: Porcupine, Knossos, Elle,
- * AWDIT, PolySI. They are not part of this project; where they do not lie in a folder beside it,
- * the tests say so and pass.
+ * AWDIT, PolySI. They are not part of this project; the tests are skipped without them.
  */
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
+import { checkerData } from "../../scripts/requirements.js";
 import { checkText } from "./check-text.ts";
 import type { Level } from "./judged-transactions.ts";
-
-const data = new URL("../../../shared/checker-data/", import.meta.url);
 
 type Row = readonly string[];
 
@@ -20,15 +18,10 @@ function compare(
   folder: string,
   judge: (row: Row, text: string) => void,
 ): void {
-  const file = new URL(`verdicts/${table}.tsv`, data);
-  if (!existsSync(file)) {
-    t.log(`passed over: no recorded histories in ../shared/checker-data, expected ${table}.tsv`);
-    t.pass();
-    return;
-  }
+  const file = new URL(`verdicts/${table}.tsv`, checkerData);
   const rows = readFileSync(file, "utf8").trim().split("\n").slice(1);
   for (const row of rows.map((line) => line.split("\t"))) {
-    judge(row, readFileSync(new URL(folder + row[0]!, data), "utf8"));
+    judge(row, readFileSync(new URL(folder + row[0]!, checkerData), "utf8"));
   }
   t.log(`${rows.length} histories`);
 }
@@ -38,7 +31,7 @@ for (const [table, folder] of [
   ["knossos", "knossos/"],
   ["elle-cli-other", ""],
 ] as const) {
-  test(`histories of ${table} are judged as recorded`, (t) => {
+  test(`histories of ${table} are judged as recorded [needs checker-data]`, (t) => {
     const verdicts = new Set<string>();
     compare(t, table, folder, ([file, , isValid], text) => {
       const [found] = checkText(text, {});
@@ -48,7 +41,7 @@ for (const [table, folder] of [
       t.is(verdict, isValid === "yes" ? valid : "broken", file);
       verdicts.add(verdict);
     });
-    t.true(verdicts.size !== 1);
+    t.true(verdicts.size > 1);
   });
 }
 
@@ -72,11 +65,11 @@ function compareLevels(t: ExecutionContext, table: string, folder: string, colum
   t.log(`${compared} verdicts`);
 }
 
-test("transactions of AWDIT's tests have the levels recorded", (t) => {
+test("transactions of AWDIT's tests have the levels recorded [needs checker-data]", (t) => {
   compareLevels(t, "awdit", "awdit/", { 1: "read-committed", 2: "read-atomic", 3: "causal" });
 });
 
-test("transactions of real databases have the levels recorded", (t) => {
+test("transactions of real databases have the levels recorded [needs checker-data]", (t) => {
   compareLevels(t, "polysi-isovista", "", {
     3: "read-committed",
     4: "read-atomic",
@@ -86,7 +79,7 @@ test("transactions of real databases have the levels recorded", (t) => {
   });
 });
 
-test("transactions of Elle's examples have the levels recorded", (t) => {
+test("transactions of Elle's examples have the levels recorded [needs checker-data]", (t) => {
   compareLevels(t, "elle", "", {
     2: "read-committed",
     3: "snapshot-isolation",

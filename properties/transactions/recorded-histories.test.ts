@@ -1,22 +1,21 @@
 /**
  * Histories with the verdicts of other checkers: those of AWDIT (github.com/lassemoldrup/AWDIT,
  * `histories/tests`), and bugs of real databases from PolySI and IsoVista. They are not part of this
- * project; where they do not lie in a folder beside it, the tests say so and pass.
+ * project; the tests are skipped without them.
  */
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
+import { checkerData } from "../../scripts/requirements.js";
 import { readAwdit, readPlume } from "./recorded-histories.test-helper.ts";
 import { checkRegisters } from "./registers.ts";
 import type { RegisterHistory, TransactionModel } from "./transaction-history.ts";
 
-const data = new URL("../../../shared/checker-data/", import.meta.url);
-
-test("histories of AWDIT are judged as AWDIT judges them", (t) => {
+test("histories of AWDIT are judged as AWDIT judges them [needs checker-data]", (t) => {
   compare(t, "verdicts/awdit.tsv", "awdit/", readAwdit);
 });
 
-test("what was found to be wrong with real databases is found wrong", (t) => {
+test("what was found to be wrong with real databases is found wrong [needs checker-data]", (t) => {
   compare(t, "verdicts/polysi-isovista.tsv", "", readPlume);
 });
 
@@ -61,18 +60,13 @@ function compare(
   folder: string,
   read: (text: string) => RegisterHistory,
 ): void {
-  if (!existsSync(new URL(table, data))) {
-    t.log(`passed over: no ${table} in ../shared/checker-data`);
-    t.pass();
-    return;
-  }
-  const [head, ...rows] = readFileSync(new URL(table, data), "utf8")
+  const [head, ...rows] = readFileSync(new URL(table, checkerData), "utf8")
     .trim()
     .split("\n")
     .map((line) => line.split("\t"));
   let compared = 0;
   for (const row of rows) {
-    const history = read(readFileSync(new URL(`${folder}${row[0]}`, data), "utf8"));
+    const history = read(readFileSync(new URL(`${folder}${row[0]}`, checkerData), "utf8"));
     const { models, anomalies } = checkRegisters(history, { unwritten: "violation" });
     head!.forEach((column, place) => {
       const model = columns[column];

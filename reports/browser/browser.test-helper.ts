@@ -1,27 +1,20 @@
 /** Opens pages in Chromium, as people do: from disk. */
 
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ExecutionContext } from "ava";
 import axe from "axe-core";
-import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { findChromium } from "../../scripts/requirements.js";
 
-const names = ["chromium", "chromium-browser", "google-chrome"];
-
-const installed = (process.env.PATH ?? "")
-  .split(delimiter)
-  .flatMap((folder) => names.map((name) => join(folder, name)))
-  .find((path) => existsSync(path));
-
-/** Undefined, and the test says so, where there is no Chromium. */
-export async function openBrowser(t: ExecutionContext): Promise<Browser | undefined> {
-  if (installed === undefined) {
-    t.log("Chromium is missing (apt-get install chromium): no page was opened");
-    t.pass();
-    return undefined;
-  }
+/** For tests that are tagged `[needs chromium]`. */
+export async function openBrowser(t: ExecutionContext): Promise<Browser> {
+  const installed = findChromium();
+  if (installed === undefined) throw new Error("Chromium is not installed");
+  // Imported here because it is slow to load, and the quick tests never use it.
+  const { chromium } = await import("playwright-core");
   const browser = await chromium.launch({ executablePath: installed, args: ["--no-sandbox"] });
   t.teardown(() => browser.close());
   return browser;

@@ -38,64 +38,68 @@ const looks = {
   "a phone": { colorScheme: "light", viewport: { width: 390, height: 844 } },
 } as const;
 
-test.serial("an interval dragged in one chart fills all, and words find operations", async (t) => {
-  const browser = await openBrowser(t);
-  if (browser === undefined) return;
-  const { page, errors } = await openPage(t, browser, renderReport(sampleOutage(12)));
-  const spans = (): Promise<readonly string[]> =>
-    page
-      .locator('svg.over-time[id$="-whole"]')
-      .evaluateAll((all) =>
-        all.map((each) => `${each.getAttribute("data-from")} ${each.getAttribute("data-until")}`),
-      );
-  const whole = await spans();
-  const chart = page.locator(".timeline svg.over-time").first();
-  await chart.scrollIntoViewIfNeeded();
-  const box = (await chart.boundingBox())!;
-  const at = (share: number) => [box.x + box.width * share, box.y + 40] as const;
-  await page.mouse.move(...at(0.4));
-  await page.mouse.down();
-  await page.mouse.move(...at(0.5), { steps: 4 });
-  await page.mouse.up();
-  const close = await spans();
-  t.true(whole.length > 1 && close.every((span, index) => span !== whole[index]), close.join());
-  t.is(new Set(close).size, 1, "all charts of the whole run show the same interval");
-  await page.getByRole("button", { name: "Show all of it" }).click();
-  t.deepEqual(await spans(), whole);
+test.serial(
+  "an interval dragged in one chart fills all, and words find operations [needs chromium]",
+  async (t) => {
+    const browser = await openBrowser(t);
+    const { page, errors } = await openPage(t, browser, renderReport(sampleOutage(12)));
+    const spans = (): Promise<readonly string[]> =>
+      page
+        .locator('svg.over-time[id$="-whole"]')
+        .evaluateAll((all) =>
+          all.map((each) => `${each.getAttribute("data-from")} ${each.getAttribute("data-until")}`),
+        );
+    const whole = await spans();
+    const chart = page.locator(".timeline svg.over-time").first();
+    await chart.scrollIntoViewIfNeeded();
+    const box = (await chart.boundingBox())!;
+    const at = (share: number) => [box.x + box.width * share, box.y + 40] as const;
+    await page.mouse.move(...at(0.4));
+    await page.mouse.down();
+    await page.mouse.move(...at(0.5), { steps: 4 });
+    await page.mouse.up();
+    const close = await spans();
+    t.true(whole.length > 1 && close.every((span, index) => span !== whole[index]), close.join());
+    t.is(new Set(close).size, 1, "all charts of the whole run show the same interval");
+    await page.getByRole("button", { name: "Show all of it" }).click();
+    t.deepEqual(await spans(), whole);
 
-  const find = page.getByLabel("Find operations");
-  await find.fill("put ok");
-  const count = await page.locator(".find output").textContent();
-  t.regex(count ?? "", /^[1-9]\d* of \d+$/);
-  await find.fill("no such key");
-  t.regex((await page.locator(".find output").textContent()) ?? "", /^0 of [1-9]/);
-  t.deepEqual(errors, []);
-});
+    const find = page.getByLabel("Find operations");
+    await find.fill("put ok");
+    const count = await page.locator(".find output").textContent();
+    t.regex(count ?? "", /^[1-9]\d* of \d+$/);
+    await find.fill("no such key");
+    t.regex((await page.locator(".find output").textContent()) ?? "", /^0 of [1-9]/);
+    t.deepEqual(errors, []);
+  },
+);
 
 for (const [what, render] of pages) {
-  test.serial(`the page of ${what} can be read by everybody, and asks nobody`, async (t) => {
-    const browser = await openBrowser(t);
-    if (browser === undefined) return;
-    const text = render();
-    for (const [name, look] of Object.entries(looks)) {
-      const { page, errors, requests } = await openPage(t, browser, text, look);
-      t.deepEqual(await barriers(page), [], name);
-      t.deepEqual({ errors, requests }, { errors: [], requests: [] }, name);
-      const sideways = await page.evaluate(
-        "document.documentElement.scrollWidth - document.documentElement.clientWidth",
-      );
-      t.is(sideways, 0, `${name}: the page does not scroll sideways`);
-    }
+  test.serial(
+    `the page of ${what} can be read by everybody, and asks nobody [needs chromium]`,
+    async (t) => {
+      const browser = await openBrowser(t);
+      const text = render();
+      for (const [name, look] of Object.entries(looks)) {
+        const { page, errors, requests } = await openPage(t, browser, text, look);
+        t.deepEqual(await barriers(page), [], name);
+        t.deepEqual({ errors, requests }, { errors: [], requests: [] }, name);
+        const sideways = await page.evaluate(
+          "document.documentElement.scrollWidth - document.documentElement.clientWidth",
+        );
+        t.is(sideways, 0, `${name}: the page does not scroll sideways`);
+      }
 
-    const { page } = await openPage(t, browser, text);
-    const answer = await page.locator(".answer").boundingBox();
-    t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
-    const heights: readonly number[] = await page.locator("main svg[role]").evaluateAll((all) =>
-      all.map((picture) => {
-        const { top, bottom, width } = picture.getBoundingClientRect();
-        return width > 0 ? Math.min(bottom, 930) - top : 0;
-      }),
-    );
-    t.true(Math.max(...heights) > 60, "and a picture");
-  });
+      const { page } = await openPage(t, browser, text);
+      const answer = await page.locator(".answer").boundingBox();
+      t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
+      const heights: readonly number[] = await page.locator("main svg[role]").evaluateAll((all) =>
+        all.map((picture) => {
+          const { top, bottom, width } = picture.getBoundingClientRect();
+          return width > 0 ? Math.min(bottom, 930) - top : 0;
+        }),
+      );
+      t.true(Math.max(...heights) > 60, "and a picture");
+    },
+  );
 }

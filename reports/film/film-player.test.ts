@@ -4,9 +4,8 @@ import { runScenario } from "../../scenarios/run.ts";
 import { openBrowser, openPage } from "../browser/browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 
-test("a film plays, pauses, steps by keys and buttons, and keeps its step in the address", async (t) => {
+test("a film plays, pauses, steps by keys and buttons, and keeps its step in the address [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
-  if (browser === undefined) return;
   const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
   const text = renderReport(runScenario(leaderCrash, options).recording);
   const { page, errors, requests } = await openPage(t, browser, text, { hash: "#film=3" });

@@ -82,9 +82,8 @@ test("pages of very many seeds stay small: a square is several of them then", (t
   }
 });
 
-test("a seed chosen in the grid or by its number shows its command", async (t) => {
+test("a seed chosen in the grid or by its number shows its command [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
-  if (browser === undefined) return;
   const text = sweepPage(sweepOf(`${"h".repeat(60)}b${"h".repeat(9)}-`, "h".repeat(71)));
   const mixed = await openPage(t, browser, sweepPage(sweepOf("hub")));
   t.regex((await mixed.page.locator("#said").textContent()) ?? "", /seed 3 broke/);
@@ -111,9 +110,8 @@ for (const [name, look] of [
   ["dark", { colorScheme: "dark" }],
   ["a phone", { colorScheme: "light", viewport: { width: 390, height: 844 } }],
 ] as const) {
-  test(`everybody can read the page of a sweep: ${name}`, async (t) => {
+  test(`everybody can read the page of a sweep: ${name} [needs chromium]`, async (t) => {
     const browser = await openBrowser(t);
-    if (browser === undefined) return;
     const view = sweepOf("hhbu", "chh-");
     const coverage = { growth: [5, 5, 9], moves: 4, groups: 3, marks: 2, plateau: 0 };
     const more = { marksNeverLeft: ["split-begun"], sometimes: [] };

@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -14,13 +14,8 @@ export interface Server {
   killAndStart(given: { readonly keepsData: boolean }): Promise<void>;
 }
 
-/** Debian's redis-server on a free loopback port; undefined, with a line in the log, where there is none. */
-export async function startServer(t: ExecutionContext): Promise<Server | undefined> {
-  if (spawnSync("redis-server", ["--version"]).error !== undefined) {
-    t.log("skipped for want of redis-server: `apt-get install redis-server`");
-    t.pass();
-    return undefined;
-  }
+/** Starts Redis on a free loopback port, for tests that are tagged `[needs redis-server]`. */
+export async function startServer(t: ExecutionContext): Promise<Server> {
   const port = await freePort();
   const directory = mkdtempSync(join(tmpdir(), "quorate-redis-"));
   const launch = async (): Promise<ChildProcess> => {

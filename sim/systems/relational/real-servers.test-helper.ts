@@ -37,11 +37,12 @@ export interface RealServer {
 const places = 8;
 const mostTransactions = 3;
 
-/** Undefined where this machine has no such server. */
-export async function startReal(engine: Engine): Promise<RealServer | undefined> {
-  const program = { postgresql: "postgres", mysql: "mysqld" }[engine];
+export const serverPrograms = { postgresql: "postgres", mysql: "mysqld" } as const;
+
+export async function startReal(engine: Engine): Promise<RealServer> {
+  const program = serverPrograms[engine];
   const found = spawnSync(program, ["--version"], { encoding: "utf8" });
-  if (found.error !== undefined) return undefined;
+  if (found.error !== undefined) throw found.error;
   const directory = mkdtempSync(join(tmpdir(), `quorate-${engine}-`));
   const { child, connect } = await { postgresql: startPostgres, mysql: startMysql }[engine](
     directory,

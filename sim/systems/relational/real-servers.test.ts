@@ -6,7 +6,7 @@
 import test from "ava";
 import seedrandom from "seedrandom";
 import { type Engine, levels } from "./isolation.ts";
-import { startReal } from "./real-servers.test-helper.ts";
+import { serverPrograms, startReal } from "./real-servers.test-helper.ts";
 import { type Played, play } from "./schedule.test-helper.ts";
 
 const schedules = 100;
@@ -55,13 +55,8 @@ function toldEach({ told, rows }: Played): unknown {
 const hasDeadlock = ({ told }: Played): boolean => told.some((line) => line.endsWith("deadlock"));
 
 for (const engine of Object.keys(levels) as Engine[]) {
-  test(`random schedules end as on a real server (${engine})`, async (t) => {
+  test(`random schedules end as on a real server (${engine}) [needs ${serverPrograms[engine]}]`, async (t) => {
     const server = await startReal(engine);
-    if (server === undefined) {
-      t.log(`skipped, as no program of ${engine} is on the path`);
-      t.pass();
-      return;
-    }
     t.teardown(() => server.stop());
     const random = seedrandom("schedules");
     const drawn = Array.from({ length: schedules }, () => randomSchedule(random));

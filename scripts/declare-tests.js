@@ -1,0 +1,80 @@
+/**
+ * Compiled tests import this module in place of "ava". It skips a test whose requirements are
+ * missing, and it lets many test files share one worker.
+ */
+
+import ava from "ava";
+import { root, toCompiledUrl } from "./paths.js";
+import { isAvailable } from "./requirements.js";
+import { listRequirements, selectTier } from "./tags.js";
+
+/** @typedef {import("ava").Implementation<unknown[]>} Implementation */
+/** @typedef {(title: string, body: Implementation, ...args: unknown[]) => void} Declare */
+/** @typedef {{ path: string, tier: string, isEmpty: boolean, tests: (() => void)[], hooks: (() => void)[] }} BatchFile */
+
+/** @type {BatchFile | undefined} the file that a batch is currently importing */
+let loading;
+
+/**
+ * @param {Declare} alone declares the test when its file has a worker to itself
+ * @param {Declare} inBatch
+ * @returns {Declare}
+ */
+const wrapTest =
+  (alone, inBatch) =>
+  (title, ...rest) => {
+    if (loading !== undefined) loading.isEmpty = false;
+    if (loading !== undefined && loading.tier !== "all" && loading.tier !== selectTier(title))
+      return;
+    const skip = listRequirements(title).every(isAvailable) ? undefined : ava.skip;
+    if (loading === undefined) return (skip ?? alone)(title, ...rest);
+    const { path, tests } = loading;
+    tests.push(() => (skip ?? inBatch)(`${path} › ${title}`, ...rest));
+  };
+
+/**
+ * @param {Declare} declare
+ * @returns {Declare}
+ */
+const wrapHook =
+  (declare) =>
+  (...args) => {
+    if (loading === undefined) declare(...args);
+    else loading.hooks.push(() => declare(...args));
+  };
+
+// beforeEach and afterEach are left out: in a batch they would apply to other files' tests.
+export default Object.assign(wrapTest(ava, ava.serial), {
+  serial: wrapTest(ava.serial, ava.serial),
+  skip: wrapTest(ava.skip, ava.skip),
+  failing: wrapTest(ava.failing, ava.serial.failing),
+  only: wrapTest(ava.only, (title) => ava.serial(title, (t) => t.fail("remove test.only"))),
+  before: wrapHook(ava.before),
+  after: Object.assign(wrapHook(ava.after), { always: wrapHook(ava.after.always) }),
+});
+
+/**
+ * Declares the tests of several files, to run one at a time. ava accepts declarations only within
+ * a single tick, so they are held back until all files are imported.
+ *
+ * @param {readonly string[]} paths relative to the repository root
+ * @param {string} tier "quick", "long" or "all"
+ */
+export async function declareBatch(paths, tier) {
+  /** @type {BatchFile[]} */
+  const files = paths.map((path) => ({ path, tier, isEmpty: true, tests: [], hooks: [] }));
+  for (const file of files) {
+    loading = file;
+    try {
+      await import(toCompiledUrl(new URL(file.path, root).href));
+    } catch (error) {
+      file.tests.push(() => ava.serial(`${file.path} › loads`, () => Promise.reject(error)));
+    }
+  }
+  loading = undefined;
+  const empty = files.filter(({ isEmpty }) => isEmpty).map(({ path }) => path);
+  ava.serial("every file in the batch declares a test", (t) => {
+    t.deepEqual(empty, []);
+  });
+  for (const { hooks, tests } of files) for (const declare of [...hooks, ...tests]) declare();
+}

@@ -1,0 +1,52 @@
+/** The programs and data that a test can require with `[needs NAME]` in its title. */
+
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { root } from "./paths.js";
+
+/** @param {...string} names */
+const findPrograms = (...names) =>
+  (process.env.PATH ?? "")
+    .split(delimiter)
+    .flatMap((folder) => names.map((name) => join(folder, name)))
+    .filter((path) => existsSync(path));
+
+export const findChromium = () => findPrograms("chromium", "chromium-browser", "google-chrome")[0];
+
+/** The first Python on the PATH is not always the one that the package manager installs into. */
+export const findPythonWithBoto3 = () =>
+  findPrograms("python3").find((python) => spawnSync(python, ["-c", "import boto3"]).status === 0);
+
+/** Third-party histories with known verdicts. They are not part of this repository. */
+export const checkerData = process.env.CHECKER_DATA
+  ? pathToFileURL(`${resolve(process.env.CHECKER_DATA)}/`)
+  : new URL("../shared/checker-data/", root);
+
+/** @type {Readonly<Record<string, () => string | undefined>>} */
+const programs = {
+  ...Object.fromEntries(
+    ["aws", "bash", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
+      name,
+      () => findPrograms(name)[0],
+    ]),
+  ),
+  boto3: findPythonWithBoto3,
+  chromium: findChromium,
+};
+
+export const programNames = Object.keys(programs);
+
+/** @param {string} name */
+export function isAvailable(name) {
+  // A folder that was specified but does not exist makes the tests fail, not skip.
+  if (name === "checker-data") return Boolean(process.env.CHECKER_DATA) || existsSync(checkerData);
+  const find = programs[name];
+  if (find === undefined) {
+    throw new Error(
+      `unknown tag [needs ${name}]: expected checker-data, ${programNames.join(", ")}`,
+    );
+  }
+  return find() !== undefined;
+}

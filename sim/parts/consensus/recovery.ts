@@ -17,7 +17,7 @@ import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { adoptMembership, noteLogged } from "./membership.ts";
 import type { AskCopy, GroupEffects, RecoverAnswer } from "./messages.ts";
-import { type MemberState, type Membership, memberOf } from "./state.ts";
+import { isLeading, type MemberState, type Membership, memberOf } from "./state.ts";
 import { armDetection } from "./step-down.ts";
 
 /** Asks the other members, again and again, until the copy is here. */
@@ -61,14 +61,18 @@ export function onRecoverAnswer<Record extends Entry>(
 const highestReported = ({ recovered }: MemberState<Entry>): Ballot =>
   Math.max(noBallot, ...(recovered?.values() ?? [])) as Ballot;
 
-/** Gives the copy, if this member leads by that ballot and has committed in it. */
+/**
+ * Sends the copy if this member leads by that ballot and has committed in it. If a commit needs every
+ * disk, it cannot precede the copy. The election is then enough: the winner has every committed record.
+ */
 export function onAskCopy<Record extends Entry>(
   { state, effects, protocol }: Context<Record>,
   from: Address,
   { ballot }: AskCopy,
 ): void {
   const established = state.role === "leader" && state.committed >= state.ownFrom;
-  if (!established || ballot !== state.promised) return;
+  const isBlocked = isLeading(state) && state.setup.config.writeQuorum >= state.members.length;
+  if (!(established || isBlocked) || ballot !== state.promised) return;
   protocol.store.snapshots?.sendCopy(state, from, effects);
 }
 

@@ -131,7 +131,7 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|comparison-result|number-text|bills|bill-text)\\.ts$",
+        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text)\\.ts$",
         "^sim/client/(history|operation|outage|waits)\\.ts$",
         "^sim/kernel/(time|trace)\\.ts$",
         "^sim/parts/condition\\.ts$",

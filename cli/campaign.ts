@@ -1,3 +1,4 @@
+import { describeSearchEvidence } from "../properties/evidence.ts";
 import { countText } from "../properties/number-text.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import { shareRange } from "./failure-share.ts";
@@ -8,7 +9,7 @@ import { printable, printableJson } from "./printable.ts";
 import type { RunRequest } from "./run-request.ts";
 import type { SeedRange } from "./seed.ts";
 import { type Row, rowVerdict } from "./tally.ts";
-import { type Paint, paintFor, shape, table, widthOf } from "./terminal.ts";
+import { fields, type Paint, paintFor, shape, table, widthOf } from "./terminal.ts";
 import { logText } from "./workload-lines.ts";
 
 /** Judges every seed of the range and shows what they came to; writes no folder. */
@@ -20,7 +21,15 @@ export function runCampaign(io: Io, request: RunRequest, seeds: SeedRange): Exit
   else if (!flags.json) io.out.write(logText(request.input, widthOf(io.out)));
   const campaign = judgeSeeds(io, request, seeds);
   if (flags.json) io.out.write(`${printableJson(campaign, 2)}\n`);
-  if (talks) io.out.write(rowTable(campaign.rows, paint, widthOf(io.out)));
+  if (talks) {
+    // The table already lists the checks that ran.
+    const evidence = describeSearchEvidence(campaign.evidence).filter(
+      ([label]) => label !== "checked",
+    );
+    io.out.write(
+      `${rowTable(campaign.rows, paint, widthOf(io.out))}\n${fields(evidence, widthOf(io.out))}`,
+    );
+  }
   if (!flags.json) io.out.write(closing(request, campaign, paint));
   return exitCode[campaign.verdict];
 }

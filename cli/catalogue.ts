@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { extname } from "node:path";
-import { fuzzPrefix, fuzzScenario } from "../scenarios/fuzz/fuzz-scenario.ts";
+import { fuzzPrefix } from "../scenarios/fuzz/prefix.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
 import type { Io } from "./io.ts";
 import { nearest } from "./nearest.ts";
@@ -33,10 +33,8 @@ export async function findScenario(
   name: string,
 ): Promise<Scenario> {
   if (name.startsWith(fuzzPrefix)) {
-    const target = name.slice(fuzzPrefix.length);
-    const { fuzzGenerators } = await import("../scenarios/fuzz/databases.ts");
-    const generator = fuzzGenerators.get(target);
-    if (generator !== undefined) return fuzzScenario(target, generator);
+    const { findFuzzScenario } = await import("./fuzz-target.ts");
+    return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
   }
   if (isFile(name) && io.directory !== undefined) return loadOwn(io.directory, name);
   if (names(io.scenarios).includes(name)) {
@@ -45,6 +43,12 @@ export async function findScenario(
   }
   if (/[/\\]/.test(name)) {
     throw new UsageError(`the file is "${name}": expected a name that ends in .mjs, .js or .ts`);
+  }
+  const { fuzzGenerators } = await import("../scenarios/fuzz/databases.ts");
+  if (fuzzGenerators.has(name)) {
+    throw new UsageError(
+      `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
+    );
   }
   const all = (await allScenarios(io)).map((each) => each.name);
   const near = nearest(name, all);

@@ -46,6 +46,11 @@ export const commands: readonly ListedCommand[] = [
     load: async () => (await import("./sweep.ts")).sweepCommand,
   },
   {
+    name: "fuzz",
+    summary: "search for bugs with random configurations, workloads and faults",
+    load: async () => (await import("./fuzz.ts")).fuzzCommand,
+  },
+  {
     name: "work",
     summary: "do a share of a `quorate sweep --redis` on this machine, until stopped",
     load: async () => (await import("./work.ts")).workCommand,

@@ -1,6 +1,12 @@
 /** Runs every seed of a range, one after the other, and counts what came out. */
 
 import { createHash } from "node:crypto";
+import {
+  EvidenceTotals,
+  explainEmptySearch,
+  type SearchEvidence,
+  seedEvidence,
+} from "../properties/evidence.ts";
 import type { Verdict } from "../properties/property.ts";
 import type { RunResult } from "../properties/result.ts";
 import { counted } from "../sim/parts/counted.ts";
@@ -31,6 +37,7 @@ export interface Campaign {
   readonly failing: readonly Failure[];
   readonly rows: readonly Row[];
   readonly events: number;
+  readonly evidence: SearchEvidence;
 }
 
 export interface Failure {
@@ -45,6 +52,7 @@ const mostFailures = 100;
 /** Does not stop at the first seed that fails. */
 export function judgeSeeds(io: Io, request: RunRequest, seeds: SeedRange): Campaign {
   const count = newCount();
+  const totals = new EvidenceTotals();
   const progress = progressOn(io, !request.flags.quiet);
   for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
     const { broken } = count.failures;
@@ -53,23 +61,28 @@ export function judgeSeeds(io: Io, request: RunRequest, seeds: SeedRange): Campa
     const { output, replay } = runSeed(request, { seed, record: false, scratch });
     scratch.close();
     count.add(output.recording.result, replay);
+    totals.add(seedEvidence(output.recording.result.cases));
   }
   progress.done();
   const { configHash, events, failures, failing, fingerprints, tally } = count;
   const rows = tally.rows();
   const runs = seeds.last - seeds.first + 1;
+  const evidence = totals.summarize();
+  const verdict = tallyVerdict(rows);
+  const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
   return {
     scenario: request.scenario.name,
     configHash: configHash(),
     fingerprint: fingerprints.digest("hex").slice(0, 16),
-    verdict: tallyVerdict(rows),
-    sentence: sentenceOf(rows, failures, runs),
+    verdict: empty === undefined ? verdict : "unknown",
+    sentence: empty ?? sentenceOf(rows, failures, runs),
     seeds: { ...seeds, count: runs },
     failures,
     failureShare: failureShare(failures.broken, runs),
     failing,
     rows,
     events: events(),
+    evidence,
   };
 }
 

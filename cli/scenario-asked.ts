@@ -22,8 +22,18 @@ type AskedOptions = Partial<
  *
  * @throws UsageError when nothing of it is left
  */
-export const scenarioAsked = (scenario: Scenario, options: AskedOptions): Scenario =>
-  mapScenario(scenario, (each) => applyOptions(each, options));
+export function scenarioAsked(scenario: Scenario, options: AskedOptions): Scenario {
+  const { schedule, table, load, workload, for: length } = options;
+  if (
+    scenario.generate !== undefined &&
+    (schedule ?? table ?? load ?? workload ?? length) !== undefined
+  ) {
+    throw new UsageError(
+      `${scenario.name} draws its own machines, workload and length for each seed: expected no fault file, workload flag or --for`,
+    );
+  }
+  return mapScenario(scenario, (each) => applyOptions(each, options));
+}
 
 function applyOptions(
   scenario: Scenario,

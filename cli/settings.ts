@@ -52,8 +52,17 @@ export function checkChanges(scenario: Scenario, changes: Changes, workload?: Wo
 }
 
 function refuseUnknown(scenario: Scenario, changes: Changes): void {
+  if (Object.keys(changes).every((name) => name === "bug")) return;
+  // Generated runs differ in their deployments, and so in the settings that they have.
+  const { generate } = scenario;
+  const samples =
+    generate === undefined
+      ? [scenario]
+      : Array.from({ length: 20 }, (_, seed) => generate(seed, {}));
   const known = new Set(
-    settingsInForce(scenario, {}).flatMap(({ settings }) => settings.map(nameOf)),
+    samples
+      .flatMap((each) => settingsInForce(each, {}))
+      .flatMap(({ settings }) => settings.map(nameOf)),
   );
   // A switch for injected bugs: among the settings only while it is on.
   known.add("bug");

@@ -1,3 +1,4 @@
+import { describeRunEvidence } from "../properties/evidence.ts";
 import {
   countOf,
   countText,
@@ -8,7 +9,7 @@ import {
 import type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
 import { chiefMeasures } from "./chief-measures.ts";
 import { printable } from "./printable.ts";
-import { type Cell, indented, type Paint, shape, table, widest } from "./terminal.ts";
+import { type Cell, fields, indented, type Paint, shape, table, widest } from "./terminal.ts";
 
 interface Look {
   readonly paint: Paint;
@@ -27,7 +28,7 @@ export const verdictLine = ({ verdict, sentence, cause }: RunResult, paint: Pain
 
 function caseBlock(result: CaseResult, figures: readonly string[], look: Look): string {
   const { paint, width, verbose } = look;
-  const { name, verdict, sentence, properties, measures, warnings = [] } = result;
+  const { name, verdict, sentence, properties, measures, evidence, warnings = [] } = result;
   const mark = paint.verdict[verdict](`${shape[verdict]} ${verdict}`);
   const head = ["check", "expected", "found", "checked", "reason"].map((text) => ({
     text,
@@ -47,6 +48,7 @@ function caseBlock(result: CaseResult, figures: readonly string[], look: Look): 
     ),
     "\n",
     indented(checks),
+    evidence === undefined ? "" : `\n${indented(fields(describeRunEvidence(evidence), width - 2))}`,
     "\n",
     indented(measureTable(shown, width - 2)),
     indented(aroundFaults(measures, paint, width - 2)),

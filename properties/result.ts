@@ -90,6 +90,7 @@ export interface RunEvidence {
   readonly faults: number;
   /** Successful attempts during the workload. */
   readonly requestsServed: number;
+  readonly writesAttempted: number;
   readonly writesAcknowledged: number;
   /** Acknowledged writes whose item was read again after all faults had healed. */
   readonly writesReadBack: number;

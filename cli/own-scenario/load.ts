@@ -20,14 +20,35 @@ const usual = { question: "", source: "", claims: [], faults: [], seeds: { first
  * @throws UsageError that says what is wrong in the file, and on which line
  */
 export async function loadOwn(directory: string, path: string): Promise<Scenario> {
+  const module = await importOwn(directory, path);
+  const exported = { ...usual, ...(exportedBy(module) as Scenario) };
+  const reason = whyNoScenario(exported, module);
+  if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
+  return { ...validateOwn(directory, path, () => exported), name: path };
+}
+
+/** Builds and deploys a scenario, and reports any error as an error in the user's file. */
+export function validateOwn(directory: string, path: string, build: () => Scenario): Scenario {
+  try {
+    const scenario = build();
+    prepare(scenario, { seed: scenario.seeds.first, changes: {} });
+    return scenario;
+  } catch (error) {
+    throw new UsageError(ownMistake(error, directory) ?? `${path}: ${(error as Error).message}`);
+  }
+}
+
+export async function importOwn(
+  directory: string,
+  path: string,
+): Promise<{ readonly default?: unknown }> {
   const file = resolve(directory, path);
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) {
     throw new UsageError(`cannot read ${path}: there is no such file`);
   }
   await learnTypeScript(file, path);
-  let module: { readonly default?: unknown };
   try {
-    module = await import(pathToFileURL(file).href);
+    return await import(pathToFileURL(file).href);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === "ERR_REQUIRE_CYCLE_MODULE") {
       const instead = 'name it .mts, or write "type": "module" into package.json';
@@ -35,19 +56,10 @@ export async function loadOwn(directory: string, path: string): Promise<Scenario
     }
     throw new UsageError(mistakeIn(file, directory, error) ?? `${path}: ${String(error)}`);
   }
-  const exported = { ...usual, ...(exportedBy(module) as Scenario) };
-  const reason = whyNoScenario(exported, module);
-  if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
-  try {
-    prepare(exported, { seed: exported.seeds.first, changes: {} });
-  } catch (error) {
-    throw new UsageError(ownMistake(error, directory) ?? `${path}: ${(error as Error).message}`);
-  }
-  return { ...exported, name: path };
 }
 
 /** TypeScript that was compiled to CommonJS has its default export within the module's. */
-function exportedBy({ default: exported }: { readonly default?: unknown }): unknown {
+export function exportedBy({ default: exported }: { readonly default?: unknown }): unknown {
   const inner = exported as { readonly default?: unknown } | undefined;
   return inner?.default ?? exported;
 }

@@ -19,6 +19,8 @@ export interface Group {
   readonly seeds: readonly number[];
   /** Whichever went wrong first in virtual time: the easiest to understand. */
   readonly shortest: Example;
+  /** A check that failed nearer to the cause. Absent if this check was the nearest in any run. */
+  readonly follows?: string;
 }
 
 interface Example {
@@ -33,7 +35,7 @@ interface Example {
 
 const mostSeeds = 10;
 
-/** What is broken before what is unknown; the shortest first. */
+/** Failures come before unknown results, causes before consequences, and short examples before long ones. */
 export function groupsOf(plan: Plan, lines: readonly SeedLine[]): readonly Group[] {
   const groups = new Map<string, Group>();
   for (const line of inOrder(lines)) {
@@ -65,7 +67,7 @@ export function failuresOf({ broken, unknown, crash }: SeedLine): readonly Found
 
 function withFailure(
   known: Group | undefined,
-  { scenario, seed, faults }: SeedLine,
+  { scenario, seed, faults, broken }: SeedLine,
   { kind, case: inCase, property, reason, at }: Found,
   plan: Plan,
 ): Group {
@@ -78,6 +80,9 @@ function withFailure(
     ...(faults === undefined ? {} : { faults }),
   };
   const seeds = known?.seeds ?? [];
+  const nearest = broken.find((each) => each.case === inCase)?.property;
+  const isConsequence = kind === "broken" && nearest !== property;
+  const follows = known === undefined ? nearest : known.follows;
   return {
     kind,
     scenario,
@@ -86,6 +91,7 @@ function withFailure(
     runs: (known?.runs ?? 0) + 1,
     seeds: seeds.length < mostSeeds ? [...seeds, seed] : seeds,
     shortest: before !== undefined && before.at <= at ? before : example,
+    ...(isConsequence && follows !== undefined && { follows }),
   };
 }
 
@@ -99,5 +105,6 @@ const kinds: readonly Group["kind"][] = ["crash", "broken", "unknown"];
 
 const byImportance = (one: Group, other: Group): number =>
   kinds.indexOf(one.kind) - kinds.indexOf(other.kind) ||
+  Number(one.follows !== undefined) - Number(other.follows !== undefined) ||
   one.shortest.at - other.shortest.at ||
   other.runs - one.runs;

@@ -45,7 +45,7 @@ async function sweepInto(
   request: SweepRequest,
   judges: Judges,
 ): Promise<Summary> {
-  const { plan, jobs, redis, flags } = request;
+  const { jobs, redis, flags, isOpenEnded = false } = request;
   const paint = paintFor(io.out, io, flags.color);
   const talks = !flags.json && !flags.quiet;
   if (talks) io.out.write(header(io, request, folder, paint));
@@ -53,6 +53,9 @@ async function sweepInto(
   const started = io.now().getTime();
   const swept = await sweep(io, request, folder.journal, judges);
   const seconds = (io.now().getTime() - started) / 1_000;
+  const { seeds } = request.plan;
+  const last = isOpenEnded ? (swept.lines.at(-1)?.seed ?? seeds.first) : seeds.last;
+  const plan = { ...request.plan, seeds: { ...seeds, last } };
   const summary = summaryOf(plan, swept.lines);
   const timing: Timing = {
     seconds,
@@ -61,10 +64,20 @@ async function sweepInto(
   };
   keepSweep(io, folder, plan, swept, summary, timing);
   if (talks) io.out.write(findings(io, summary, paint) + effort(io, folder, timing));
+  if (
+    isOpenEnded &&
+    last === seeds.last &&
+    summary.broken === 0 &&
+    seconds * 1_000 < request.budget!
+  ) {
+    io.err.write(
+      `The search reached its limit of ${countText(sizeOf(plan))} runs early. Continue with --first-seed ${last + 1}.\n`,
+    );
+  }
   const shrunk = await shrinkGroups(io, folder.path, request, summary.groups);
   keepPage(io, folder.path);
   if (flags.out === undefined) renewList(io);
-  if (swept.isWhole) folder.journal.discard();
+  if (swept.isWhole || isOpenEnded) folder.journal.discard();
   else folder.journal.close();
 
   if (flags.json) {
@@ -80,7 +93,7 @@ async function sweepInto(
 
 function header(
   io: Io,
-  { plan, jobs, redis }: SweepRequest,
+  { plan, jobs, redis, isOpenEnded, flags }: SweepRequest,
   { journal }: SweepFolder,
   paint: Paint,
 ): string {
@@ -89,7 +102,12 @@ function header(
   const before = journal.before.length;
   const lines: readonly (readonly [string, string])[] = [
     ["scenarios", scenarios.join(", ")],
-    ["seeds", `${seeds.first} to ${seeds.last}, ${countText(sizeOf(plan))} runs`],
+    [
+      "seeds",
+      isOpenEnded
+        ? `from ${seeds.first}, for ${flags.timeBudget}`
+        : `${seeds.first} to ${seeds.last}, ${countText(sizeOf(plan))} runs`,
+    ],
     ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
     ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),
     ...(schedule === undefined ? [] : [["faults", schedule.from] as const]),

@@ -1,18 +1,23 @@
 /** A sweep in words: what was judged, what failed, how sure that makes us, the verdict last. */
 
+import { describeSearchEvidence } from "../../properties/evidence.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
 import { shareRange } from "../failure-share.ts";
 import { printable } from "../printable.ts";
-import { type Paint, shape, table } from "../terminal.ts";
+import { fields, type Paint, shape, table } from "../terminal.ts";
 import type { Group } from "./groups.ts";
 import type { Summary } from "./summary.ts";
 
 const mostGroups = 20;
 
-/** A row for each scenario. */
-export function scenarioTable({ scenarios }: Summary, paint: Paint, width: number): string {
+/** A row for each scenario, followed by the evidence. */
+export function scenarioTable(
+  { scenarios, evidence }: Summary,
+  paint: Paint,
+  width: number,
+): string {
   const head = ["scenario", "runs", "broken", "unknown", "of all seeds, 95 %"];
-  return table(
+  const counts = table(
     [
       head.map((text) => ({ text, paint: paint.dim })),
       ...scenarios.map(({ scenario, runs, broken, unknown, failureShare }) => [
@@ -25,6 +30,9 @@ export function scenarioTable({ scenarios }: Summary, paint: Paint, width: numbe
     ],
     width,
   );
+  return evidence === undefined
+    ? counts
+    : `${counts}\n${fields(describeSearchEvidence(evidence), width)}`;
 }
 
 /** Every kind of failure with its shortest example, and how to see it. */
@@ -51,6 +59,9 @@ function groupText(
   return [
     `\n${paint.verdict[verdict](`${shape[verdict]} ${kind}`)} ${paint.bold(printable(`${scenario}: ${property}`))}${printable(where)}\n`,
     `  in ${countOf(runs, "run")}: ${seeds.length === 1 ? "seed" : "seeds"} ${seeds.join(", ")}${more}\n`,
+    group.follows === undefined
+      ? ""
+      : `  probably a consequence: ${printable(group.follows)} failed first\n`,
     `  shortest: seed ${shortest.seed}${after}: ${printable(shortest.reason)}\n`,
     `  replay: ${printable(shortest.replay)}\n`,
   ].join("");
@@ -64,7 +75,9 @@ export function closingLines(summary: Summary, paint: Paint): string {
     left > 0
       ? `${countText(left)} of ${countText(planned)} planned runs are not among these\n`
       : "",
-    `with 95 % confidence ${shareRange(broken, failureShare)} of all seeds fail a check\n`,
+    verdict === "unknown"
+      ? ""
+      : `with 95 % confidence ${shareRange(broken, failureShare)} of all seeds fail a check\n`,
     `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentence)}\n`,
   ]
     .map(printableLine)

@@ -1,6 +1,7 @@
 /** What one run of a sweep came to: one line of a journal and of a result file. */
 
 import * as v from "valibot";
+import { type SeedEvidence, seedEvidence } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../properties/result.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
@@ -31,6 +32,8 @@ export interface SeedLine extends Unit {
   /** Control runs that broke, as they are to do on some seed, and that did not. */
   readonly shown: readonly Place[];
   readonly idle: readonly Place[];
+  /** Absent after a crash, and in results stored by version 0.1.0. */
+  readonly evidence?: SeedEvidence;
   /** What the protocol came to, and no run before this one in the plan had; absent: not asked for. */
   readonly reached?: readonly string[];
   /** *Sometimes* of the scenario, with those that this run did not meet. */
@@ -76,6 +79,7 @@ export function seedLine(
     unknown: failures("unknown"),
     shown: counterRuns("broken").map(placeOf),
     idle: [...counterRuns("holds"), ...counterRuns("unknown")].map(placeOf),
+    evidence: seedEvidence(cases),
     ...(reached === undefined ? {} : { reached, sometimes: sometimesIn(cases) }),
   };
 }
@@ -134,6 +138,17 @@ const lineParts = objectOf({
   unknown: failures,
   shown: listOf(objectOf(place)),
   idle: listOf(objectOf(place)),
+  evidence: v.exactOptional(
+    objectOf({
+      faults: count,
+      requestsServed: count,
+      writesAttempted: count,
+      writesAcknowledged: count,
+      writesReadBack: count,
+      checks: listOf(text),
+      skipped: listOf(objectOf({ name: text, reason: text })),
+    }),
+  ),
   reached: v.exactOptional(listOf(text)),
   sometimes: v.exactOptional(listOf(objectOf({ ...place, met: flag }))),
   faults: v.exactOptional(v.custom<readonly FaultSpec[]>(isSchedule, "a list of faults")),

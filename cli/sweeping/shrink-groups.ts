@@ -29,7 +29,9 @@ export async function shrinkGroups(
   if (flags.shrink === false) return [];
   const shrunk: ShrunkGroup[] = [];
   const progress = progressOn(io, !flags.quiet);
-  for (const group of groups.filter(({ kind }) => kind === "broken").slice(0, mostGroups)) {
+  for (const group of groups
+    .filter(({ kind, follows }) => kind === "broken" && follows === undefined)
+    .slice(0, mostGroups)) {
     const { seed, at, faults } = group.shortest;
     progress.show(() => `shrinking ${group.property} of seed ${seed}`);
     const scenario = await findScenario(io, group.scenario);

@@ -1,5 +1,10 @@
 /** What the runs of a sweep amount to. A function of its lines alone. */
 
+import {
+  EvidenceTotals,
+  explainEmptySearch,
+  type SearchEvidence,
+} from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
 import { worst } from "../../scenarios/runner/judge.ts";
 import { counted } from "../../sim/parts/counted.ts";
@@ -22,6 +27,8 @@ export interface Summary {
   /** 95 % confidence: of all seeds, the share on which a check breaks. */
   readonly failureShare: FailureShare;
   readonly events: number;
+  /** Absent if no run recorded any, as in results stored by version 0.1.0. */
+  readonly evidence?: SearchEvidence;
   readonly scenarios: readonly ScenarioCount[];
   /** Failures of one kind together, the shortest first. */
   readonly groups: readonly Group[];
@@ -44,13 +51,19 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
   const idle = idleIn(lines);
   const counts = countOf(lines);
   const crashed = lines.filter(({ crash }) => crash !== undefined).length;
+  const totals = new EvidenceTotals();
+  for (const line of lines) if (line.evidence !== undefined) totals.add(line.evidence);
+  const evidence = totals.summarize();
+  const verdict = verdictOf(lines, idle.length > 0);
+  const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
   return {
-    verdict: verdictOf(lines, idle.length > 0),
-    sentence: sentenceOf(counts, idle),
+    verdict: empty === undefined ? verdict : "unknown",
+    sentence: empty ?? sentenceOf(counts, idle),
     planned: sizeOf(plan),
     ...counts,
     crashed,
     events: lines.reduce((sum, { events }) => sum + events, 0),
+    ...(evidence.runs > 0 && { evidence }),
     scenarios: plan.scenarios.map((scenario) => ({
       scenario,
       ...countOf(lines.filter((line) => line.scenario === scenario)),

@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { sweepPageSign } from "../../reports/sweep/sweep-page.ts";
 import { clearLeftovers } from "../hidden.ts";
 import type { Io } from "../io.ts";
-import { isFile } from "../own-scenario/path.ts";
+import { filePath, isFile } from "../own-scenario/path.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrinking/read-scenario-file.ts";
 import { checkFolder, shown, writingInto } from "../store.ts";
 import { textOf } from "../stored/folders.ts";
@@ -71,7 +71,7 @@ export async function openFolder(
       is: "journal",
       program: programMark(
         io.scenarios,
-        plan.scenarios.filter(isFile).map((file) => resolve(io.directory, file)),
+        plan.scenarios.filter(isFile).map((file) => resolve(io.directory, filePath(file))),
       ),
     });
     const journal = writingInto(io, path, () => openJournal(join(path, names.journal), head));

@@ -30,7 +30,7 @@ export interface Surroundings {
 
 export function pageOfSweep({ head, lines }: Results, around: Surroundings): string {
   const { groups, failureShare, ...summary } = summaryOf(head, lines);
-  const { verdict, runs, planned, broken, idle, coverage } = summary;
+  const { verdict, runs, planned, broken, idle, coverage, evidence } = summary;
   const places = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
@@ -51,6 +51,7 @@ export function pageOfSweep({ head, lines }: Results, around: Surroundings): str
     ),
     failures: groups.map((group) => failureView(group, around)),
     idle,
+    ...(evidence && { evidence }),
     ...(coverage && { coverage: { ...coverage, growth: growthOf(lines) } }),
   };
   return sweepPage(view);

@@ -53,6 +53,8 @@ export interface SweepRequest {
   readonly redis: RedisAddress | undefined;
   /** Real time in ms; undefined: as long as it takes. */
   readonly budget: number | undefined;
+  /** The time budget decides how many seeds run. The plan is only an upper bound. */
+  readonly isOpenEnded?: boolean;
   readonly flags: SweepFlags;
 }
 
@@ -63,6 +65,12 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
   for (const scenario of asked) {
     const loadEnds = checkChanges(scenario, manner.changes);
     if (manner.schedule !== undefined) refuseLateFaults(manner.schedule, loadEnds);
+  }
+  const generated = scenarios.find(({ generate }) => generate !== undefined);
+  if (flags.guided && generated !== undefined) {
+    throw new UsageError(
+      `--guided varies the faults of one deployment, but ${generated.name} draws a new one for each seed`,
+    );
   }
   // Refuses those of which random faults leave nothing.
   if (flags.guided) for (const each of scenarios) scenarioAsked(each, { weather: 1, ...manner });

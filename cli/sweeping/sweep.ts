@@ -53,7 +53,11 @@ export async function sweep(
       journal.append(known.take(line));
       fresh += 1;
       note(line);
-      progress.show(() => barText({ done: fresh, of: left, broken, milliseconds: spent() }));
+      progress.show(() => {
+        const milliseconds = spent();
+        const inTime = Math.max(fresh, Math.round((fresh * budget) / Math.max(1, milliseconds)));
+        return barText({ done: fresh, of: Math.min(left, inTime), broken, milliseconds });
+      });
     },
   };
   for (const orders of intervalsOf(request, units, known)) {

@@ -3,15 +3,25 @@
 import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
+import { defaultTiming, type Timing } from "../timing.ts";
 import { oneIn, pick, shortLengthFrom } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
-import { lasting, type RandomFaultKind, randomFaultKinds } from "./fault-parameters.ts";
-import { healedBy, honest, type ScheduleOptions } from "./fault-schedule.ts";
-import { hasTargetFor, type Targets, targetsOf } from "./fault-targets.ts";
+import { lasting, type RandomFaultKind } from "./fault-parameters.ts";
+import {
+  allowedKinds,
+  healedBy,
+  honest,
+  type ScheduleOptions,
+  timeScale,
+} from "./fault-schedule.ts";
+import { type Targets, targetsOf } from "./fault-targets.ts";
 import { soundPart } from "./sound-part.ts";
 
 /** Where schedules are for. */
-export type Ground = Pick<ScheduleOptions, "machines" | "zones" | "duration" | "tail" | "kinds">;
+export type Ground = Pick<
+  ScheduleOptions,
+  "machines" | "zones" | "duration" | "tail" | "kinds" | "timing" | "planned"
+>;
 
 interface Hand {
   readonly random: RandomStream;
@@ -19,6 +29,9 @@ interface Hand {
   readonly kinds: readonly RandomFaultKind[];
   /** All is healed by then, µs. */
   readonly end: number;
+  readonly timing: Timing;
+  /** The factor for the usual lengths of faults. */
+  readonly scale: number;
 }
 
 /**
@@ -32,14 +45,22 @@ export function mutateSchedule(
   random: RandomStream,
 ): FaultSpec[] {
   const targets = targetsOf(ground.machines, ground.zones);
-  const kinds = (ground.kinds ?? randomFaultKinds).filter((kind) => hasTargetFor(kind, targets));
-  const hand: Hand = { random, targets, kinds, end: healedBy(ground) };
+  const kinds = allowedKinds(ground);
+  const timing = { ...defaultTiming, ...ground.timing };
+  const hand: Hand = {
+    random,
+    targets,
+    kinds,
+    end: healedBy(ground),
+    timing,
+    scale: timeScale(ground).lengths,
+  };
   let changed = schedule;
   for (let left = 1 + random.below(4); left > 0; left -= 1) {
     changed = pick(random, changed.length === 0 ? [added] : changes)(changed, other, hand);
   }
   const inOrder = changed.toSorted((one, another) => one.from - another.from);
-  return soundPart(inOrder, targets, {});
+  return soundPart(inOrder, targets, { timing, planned: ground.planned ?? [] });
 }
 
 type Change = (
@@ -49,15 +70,15 @@ type Change = (
 ) => readonly FaultSpec[];
 
 const added: Change = (schedule, _, hand) => {
-  const { random, kinds, end, targets } = hand;
+  const { random, kinds, end, targets, timing, scale } = hand;
   if (kinds.length === 0) return schedule;
   const kind = pick(random, kinds);
   // Half of them begin where something else begins or ends: that is when most is going on.
   const from =
     schedule.length === 0 || oneIn(random, 2) ? random.below(end) : nearEdge(schedule, random);
-  const until = from + shortLengthFrom(random, lasting[kind]);
+  const until = from + shortLengthFrom(random, lasting[kind]) * scale;
   const spell = within({ from, until }, end);
-  return [...schedule, honest(drawFault(kind, spell, targets, [], random))];
+  return [...schedule, honest(drawFault(kind, spell, targets, [], random, timing))];
 };
 
 const leftOut: Change = (schedule, _, { random }) =>
@@ -70,21 +91,21 @@ const moved: Change = (schedule, _, { random, end }) => {
   return schedule.with(index, at(spec, { from, until: from + endOf(spec) - spec.from }, end));
 };
 
-const stretched: Change = (schedule, _, { random, end }) => {
+const stretched: Change = (schedule, _, { random, end, scale }) => {
   const index = random.below(schedule.length);
   const spec = schedule[index]!;
   if (spec.kind === "priorities") return schedule;
-  const until = spec.from + shortLengthFrom(random, lasting[spec.kind]);
+  const until = spec.from + shortLengthFrom(random, lasting[spec.kind]) * scale;
   return schedule.with(index, at(spec, { from: spec.from, until }, end));
 };
 
 /** The same kind of fault at the same time, of something else. */
-const elsewhere: Change = (schedule, _, { random, targets }) => {
+const elsewhere: Change = (schedule, _, { random, targets, timing }) => {
   const index = random.below(schedule.length);
   const spec = schedule[index]!;
   if (spec.kind === "priorities") return schedule;
   const spell = { from: spec.from, until: endOf(spec) };
-  return schedule.with(index, honest(drawFault(spec.kind, spell, targets, [], random)));
+  return schedule.with(index, honest(drawFault(spec.kind, spell, targets, [], random, timing)));
 };
 
 /** What strikes once may strike again. */

@@ -1,3 +1,4 @@
+import { describeRunEvidence } from "../../properties/evidence.ts";
 import { instantText } from "../../properties/number-text.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
@@ -5,6 +6,7 @@ import { type Markup, markup } from "../escape.ts";
 import { admissionPanel, hasAdmission } from "./admission-panel.ts";
 import { checkTable } from "./check-table.ts";
 import { configuration } from "./configuration.ts";
+import { evidenceList } from "./evidence-list.ts";
 import { panel } from "./figure.ts";
 import { headline } from "./headline.ts";
 import { indexPanel } from "./index-panel.ts";
@@ -24,7 +26,7 @@ export function caseSection(view: CaseView, cases: number): Markup {
   const drawn = new Set(view.window?.operations.map(({ request }) => request as number));
   return markup`<article class="case${cases > 1 && " several"}" id="case-${String(number)}">
 ${cases > 1 && caseHeading(view, cases)}${warned(result)}${headline(view)}${bar(view, cases)}
-${timelinePanel(view)}${panel(`case-${number}-checks`, "Checks", "What was checked, and did it come out as the scenario expects?", [checkTable(result.properties, { caseNumber: number, drawn })])}
+${timelinePanel(view)}${panel(`case-${number}-checks`, "Checks", "What was checked, and did it come out as the scenario expects?", [checkTable(result.properties, { caseNumber: number, drawn }), result.evidence && evidenceList(describeRunEvidence(result.evidence))])}
 ${panel(`case-${number}-numbers`, "Numbers", "How many requests were answered, how fast, and why not the others?", [numbers(summary, result.measures)])}
 ${latencyPanel(view)}${hasAdmission(view) && admissionPanel(view)}${stalenessPanel(view)}${indexPanel(view)}${operationsPanel(view)}${messagesPanel(view)}${configuration(result, number)}</article>
 `;

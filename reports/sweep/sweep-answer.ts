@@ -1,3 +1,4 @@
+import { explainEmptySearch } from "../../properties/evidence.ts";
 import { countOf, countText } from "../../properties/number-text.ts";
 import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-view.ts";
 
@@ -27,7 +28,8 @@ export function sweepAnswer(view: SweepView): string {
   if (idle.length > 0) {
     return `Every check held ${on}, but ${idle[0]!.property}, which a control run is to break, broke on none.`;
   }
-  return `Every check held ${on}.`;
+  const empty = view.evidence && explainEmptySearch(view.evidence);
+  return empty === undefined ? `Every check held ${on}.` : `Nothing was tested: ${empty}`;
 }
 
 /** How much that says of the seeds that nobody tried, and what was not judged. */

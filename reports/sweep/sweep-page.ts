@@ -1,9 +1,11 @@
 /** Many runs as one page: what held and what broke, a grid of seeds, and each kind of failure. */
 
+import { describeSearchEvidence } from "../../properties/evidence.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, markup, type Part, trusted } from "../escape.ts";
 import { plainPage } from "../html-page.ts";
+import { evidenceList } from "../panels/evidence-list.ts";
 import { badge, capitalised, glyphOf } from "../panels/verdict-badge.ts";
 import { coverageSection } from "./coverage-section.ts";
 import { type GridSquare, gridShape, gridSquares } from "./grid-squares.ts";
@@ -38,13 +40,17 @@ export function sweepPage(view: SweepView): string {
 <p class="eyebrow">${version} · sweep</p>
 <h1>${name} on ${span}</h1>
 <div class="verdict ${verdict}">${badge(verdict, capitalised(verdict))}<div><p class="answer">${sweepAnswer(view)}</p><p class="cause">${sweepCause(view)}</p></div></div>
-</header>${patternSheet}${gridSection(view)}${failureSection(view)}${view.coverage && coverageSection(view.coverage, view.runs)}
+</header>${patternSheet}${gridSection(view)}${failureSection(view)}${evidenceSection(view)}${view.coverage && coverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source">In the folder that this page was written to: <a href="results.jsonl">results.jsonl</a> has a line for every run. The same version, seeds and settings give this page again, byte for byte.</p></section>
 <script>${trusted(sweepScript)}</script>`,
     `'${sweepScriptDigest}'`,
   ).markup;
 }
+
+const evidenceSection = ({ evidence }: SweepView): Markup | undefined =>
+  evidence &&
+  markup`<section id="evidence"><h2>What was tested</h2>${evidenceList(describeSearchEvidence(evidence))}</section>`;
 
 function gridSection(view: SweepView): Markup {
   const { scenarios, seeds, failures } = view;

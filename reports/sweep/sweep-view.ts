@@ -1,5 +1,6 @@
 /** What a page of a sweep is drawn from, as plain data. */
 
+import type { SearchEvidence } from "../../properties/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
 
 export type SeedResult = Verdict | "crash";
@@ -19,6 +20,7 @@ export interface SweepView {
   readonly failures: readonly FailureKind[];
   /** Checks that control runs were to break, and broke on no seed. */
   readonly idle: readonly FailedCheck[];
+  readonly evidence?: SearchEvidence;
   /** Absent: it was not measured. */
   readonly coverage?: CoverageView;
 }

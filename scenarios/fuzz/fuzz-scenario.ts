@@ -7,6 +7,7 @@ import type { Duration } from "../../sim/kernel/time.ts";
 import { modifyCase } from "../runner/modified-case.ts";
 import { prepare } from "../runner/prepare.ts";
 import type { Case, Scenario } from "../scenario.ts";
+import { fuzzPrefix } from "./prefix.ts";
 
 /** One generated run. Random faults are added to `faults`, and the system's guarantees to `expect`. */
 export interface FuzzRun
@@ -20,8 +21,6 @@ export interface FuzzRun
 
 /** Draws a run from the stream alone, so it cannot depend on which bug is injected. */
 export type FuzzGenerator = (random: RandomStream) => FuzzRun;
-
-export const fuzzPrefix = "fuzz:";
 
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;

@@ -8,6 +8,7 @@
 
 import { oneIn, pick } from "../../properties/generators/draw.ts";
 import { mutateSchedule } from "../../properties/generators/mutate-schedule.ts";
+import { systemTiming } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { streamsOf } from "../../sim/kernel/random.ts";
 import { randomFaultsOf } from "../runner/random-faults.ts";
@@ -34,20 +35,32 @@ const freshOneIn = 4;
 export function guideOf(asked: Scenario): Guide {
   const scenario = withRandomFaults(asked);
   const { zones } = scenario.topology;
-  const { system, duration = scenario.duration } = scenario.cases[0]!;
+  const {
+    system,
+    duration = scenario.duration,
+    faults: planned = scenario.faults,
+  } = scenario.cases[0]!;
   const clients = zones.reduce((sum, zone) => sum + (zone.clients ?? 0), 0);
   const { machines } = system.deploy({ zones, clients });
-  const ground = { machines, zones: zones.map(({ name }) => name), duration };
+  const context = { timing: systemTiming(system), planned };
+  const ground = {
+    ...context,
+    ...scenario.swarm,
+    machines,
+    zones: zones.map(({ name }) => name),
+    duration,
+  };
   const corpus: Entry[] = [];
   return {
     faultsFor(seed) {
       const random = streamsOf(seed)("guide");
       if (corpus.length === 0 || oneIn(random, freshOneIn)) {
-        return randomFaultsOf(scenario, { machines }, duration, seed);
+        return randomFaultsOf(scenario, { machines }, duration, seed, context);
       }
       const parent = corpus.reduce((best, entry) => (worth(entry) > worth(best) ? entry : best));
       parent.uses += 1;
-      return mutateSchedule(parent.faults, pick(random, corpus).faults, ground, random);
+      const mutated = mutateSchedule(parent.faults, pick(random, corpus).faults, ground, random);
+      return mutated.length > 0 ? mutated : parent.faults;
     },
     learn(faults, fresh) {
       if (fresh > 0) corpus.push({ faults, fresh, uses: 0 });
@@ -55,7 +68,7 @@ export function guideOf(asked: Scenario): Guide {
   };
 }
 
-/** A scenario that draws no faults of its own promises nothing under others: see `under-random-faults.ts`. */
+/** A scenario that draws no faults of its own loses its numeric expectations: see `modifyCase`. */
 const withRandomFaults = (scenario: Scenario): Scenario =>
   scenario.swarm === undefined && scenario.priorities === undefined
     ? underRandomFaults(scenario, 1)

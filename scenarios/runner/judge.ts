@@ -17,7 +17,7 @@ import type {
   Verdict,
 } from "../../properties/property.ts";
 import type { PropertyResult } from "../../properties/result.ts";
-import type { History } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import type { InvariantViolation } from "../../sim/kernel/assert.ts";
 import type { World } from "../../sim/kernel/observer.ts";
 import type { Case, Expectation } from "../scenario.ts";
@@ -78,8 +78,7 @@ export function judge(chosen: Case, evidence: Evidence): Judged {
   ];
   // A scenario must exercise the checks that it names, but only with its own faults and workload.
   const isModified = chosen.modified !== undefined || chosen.isUnderAnotherLoad === true;
-  const allAreOptional =
-    isModified && evidence.stopped === undefined && ranWorkload(evidence.history);
+  const allAreOptional = isModified && evidence.stopped === undefined && ranWorkload(evidence);
   const skipped = (allAreOptional ? found : guarantees).filter(hadNothingToCheck);
   const checked = found.filter((row) => !skipped.includes(row));
   const properties = orderByCause([...checked, ...missingEvidence(checked, evidence)]);
@@ -93,9 +92,17 @@ export function judge(chosen: Case, evidence: Evidence): Judged {
 const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
   expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;
 
-const ranWorkload = ({ operations }: History): boolean =>
-  operations.some(({ phase }) => phase === "load") &&
-  operations.some(({ outcome }) => outcome === "ok");
+/** Random faults may block the whole workload of one seed. `explainEmptySearch` guards the search as a whole. */
+function ranWorkload({ history: { operations }, randomFaults = 0 }: Evidence): boolean {
+  const isServed = ({ outcome }: Operation): boolean => outcome === "ok";
+  const isLoad = ({ phase }: Operation): boolean => phase === "load";
+  if (randomFaults > 0) return operations.some(isLoad) && operations.some(isServed);
+  const isLoadWrite = (each: Operation): boolean => isLoad(each) && !reads.has(each.kind);
+  const matters = operations.some(isLoadWrite) ? isLoadWrite : isLoad;
+  return operations.some((each) => matters(each) && isServed(each));
+}
+
+const reads = new Set<Operation["kind"]>(["get", "query", "scan", "transact-get"]);
 
 /** Rows that make a run unknown when it would otherwise pass without having tested anything. */
 function missingEvidence(
@@ -163,7 +170,12 @@ function expected(expectation: Expectation, evidence: Evidence): PropertyResult[
 
 function findingOf(property: Property, evidence: Evidence): Finding {
   if (evidence.stopped !== undefined) return findingBeforeTheEnd(property, evidence);
-  return findingAtTheEnd(property, evidence);
+  const finding = findingAtTheEnd(property, evidence);
+  const isEmptyPass =
+    finding.verdict === "holds" && finding.checked === 0 && property.kind !== "sometimes";
+  return isEmptyPass
+    ? { ...finding, verdict: "unknown", reason: "the check examined nothing" }
+    : finding;
 }
 
 /**

@@ -13,17 +13,20 @@ export function collectEvidence(
   skipped: readonly SkippedCheck[],
 ): RunEvidence {
   const readBack = finalReads(history);
-  let [requestsServed, writesAcknowledged, writesReadBack] = [0, 0, 0];
+  let [requestsServed, writesAttempted, writesAcknowledged, writesReadBack] = [0, 0, 0, 0];
   for (const operation of history.operations) {
-    if (operation.phase !== "load" || operation.outcome !== "ok") continue;
-    requestsServed += 1;
+    if (operation.phase !== "load") continue;
+    const isServed = operation.outcome === "ok";
+    if (isServed) requestsServed += 1;
     for (const { kind, key } of operation.parts ?? [operation]) {
       if (kind !== "put" && kind !== "update" && kind !== "delete") continue;
+      writesAttempted += 1;
+      if (!isServed) continue;
       writesAcknowledged += 1;
       if (readBack.has(key)) writesReadBack += 1;
     }
   }
   const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));
   const faults = effectiveFaults(started, deployment.machines).length;
-  return { faults, requestsServed, writesAcknowledged, writesReadBack, skipped };
+  return { faults, requestsServed, writesAttempted, writesAcknowledged, writesReadBack, skipped };
 }

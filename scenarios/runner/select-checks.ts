@@ -6,7 +6,7 @@ import { endOf } from "../../sim/faults/schedule.ts";
 import { type Duration, lengthText } from "../../sim/kernel/time.ts";
 import { type Case, type Expectation, holds } from "../scenario.ts";
 import type { Assembled } from "./assemble.ts";
-import { isSound } from "./under-random-faults.ts";
+import { isBrokenOnPurpose } from "./under-random-faults.ts";
 
 export interface SelectedChecks {
   /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
@@ -81,15 +81,8 @@ const describeRun = (
   settle: (auditAt - loadEnds) as Duration,
 });
 
-function explainControlRun(chosen: Case): string | undefined {
-  const expectsFailure =
-    chosen.breaksInvariants !== undefined ||
-    chosen.modified?.expectedFailure ||
-    chosen.expect.some(({ expected }) => expected === "broken");
-  return expectsFailure && !isSound(chosen)
-    ? "this control run breaks the protocol on purpose"
-    : undefined;
-}
+const explainControlRun = (chosen: Case): string | undefined =>
+  isBrokenOnPurpose(chosen) ? "this control run breaks the protocol on purpose" : undefined;
 
 const explainLongHistory = (
   { property }: Guarantee,

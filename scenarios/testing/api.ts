@@ -5,6 +5,7 @@
  */
 
 export { replicasConverge } from "../../properties/dynamodb/finals/replicas-converge.ts";
+export type { SearchEvidence } from "../../properties/evidence.ts";
 export type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 export { faultSchedules } from "../../properties/generators/fault-schedules.ts";
 export {
@@ -21,8 +22,10 @@ export {
   writtenWorkload,
   writtenWorkloads,
 } from "../../properties/generators/workloads.ts";
+export type { Guarantee, RunConditions } from "../../properties/guarantee.ts";
 export { acknowledgedWritesSurvive } from "../../properties/histories/acknowledged-writes-survive.ts";
 export { linearizable } from "../../properties/histories/linearizable.ts";
+export { recoversAfterHealing } from "../../properties/histories/recovers-after-healing.ts";
 export type {
   FinalProperty,
   HistoryProperty,
@@ -38,6 +41,7 @@ export {
   type SystemUnderTest,
   underTest,
 } from "../../properties/system-checks.ts";
+export type { Timing } from "../../properties/timing.ts";
 export { poisson } from "../../sim/client/arrivals.ts";
 export type { Call } from "../../sim/client/call.ts";
 export type { Driver } from "../../sim/client/driver.ts";
@@ -55,6 +59,8 @@ export { carryOut, emptyStore, type ItemStore } from "../../sim/parts/item-store
 export { meteredAnswer as answer } from "../../sim/parts/metered-answer.ts";
 export { count, duration, onOff, share } from "../../sim/parts/setting.ts";
 export { region } from "../../sim/systems/dynamodb/hardware.ts";
+export { type FuzzOptions, fuzz } from "../fuzz/fuzz.ts";
+export type { FuzzGenerator, FuzzRun } from "../fuzz/fuzz-scenario.ts";
 export { type RunOptions, type RunOutput, runScenario } from "../run.ts";
 // To write a scenario.
 export {

@@ -1,6 +1,7 @@
+import { EvidenceTotals, explainEmptySearch, seedEvidence } from "../../properties/evidence.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
 import { counted } from "../../sim/parts/counted.ts";
-import type { Scenario } from "../scenario.ts";
+import { resolveScenario, type Scenario } from "../scenario.ts";
 import { BrokenPromise, brokenIn } from "./broken-promise.ts";
 import { inWeather, type SimulateOptions, simulate } from "./simulate.ts";
 
@@ -22,20 +23,33 @@ export function everySeedHolds(
   scenario: Scenario,
   options: SeedOptions = {},
 ): readonly RunResult[] {
-  const { shrinkBudget: budget = usualShrinkBudget, changes = {} } = options;
-  const asked = inWeather(scenario, options);
-  const results = seedsOf(scenario, options).map((seed) => {
-    const result = simulate(scenario, { ...options, seed });
-    const broken = brokenIn(asked, result);
-    if (broken === undefined) return result;
-    const replay = replayOf(scenario, seed, options);
-    throw new BrokenPromise({ scenario: asked, seed, changes, result, replay, budget }, broken);
-  });
+  const results = listSeeds(scenario, options).map((seed) =>
+    checkSeed(scenario, seed, options, replayOf(scenario, seed, options)),
+  );
   refuseWhatShowsNothing(scenario, results);
   return results;
 }
 
-function seedsOf({ name, seeds: own }: Scenario, { seeds = 10 }: SeedOptions): readonly number[] {
+/** Runs one seed, and throws a `BrokenPromise` that ends with the `replay` lines if a check fails. */
+export function checkSeed(
+  source: Scenario,
+  seed: number,
+  options: SeedOptions,
+  replay: readonly string[],
+): RunResult {
+  const { shrinkBudget: budget = usualShrinkBudget, changes = {} } = options;
+  const resolved = resolveScenario(source, { seed, changes });
+  const result = simulate(resolved, { ...options, seed });
+  const scenario = inWeather(resolved, options);
+  const broken = brokenIn(scenario, result);
+  if (broken === undefined) return result;
+  throw new BrokenPromise({ scenario, seed, changes, result, replay, budget }, broken);
+}
+
+export function listSeeds(
+  { name, seeds: own }: Scenario,
+  { seeds = 10 }: SeedOptions,
+): readonly number[] {
   const chosen =
     typeof seeds === "number"
       ? Array.from({ length: seeds }, (_, index) => own.first + index)
@@ -75,6 +89,10 @@ function refuseWhatShowsNothing({ name }: Scenario, results: readonly RunResult[
       `${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
     );
   }
+  const totals = new EvidenceTotals();
+  for (const { cases } of results) totals.add(seedEvidence(cases));
+  const empty = explainEmptySearch(totals.summarize());
+  if (empty !== undefined) throw new Error(`The result of ${name} is unknown: ${empty}`);
   const id = (inCase: string, row: PropertyResult): string => `${row.name} (${inCase})`;
   const broke = new Set(
     rows.filter(({ row }) => row.verdict === "broken").map(({ inCase, row }) => id(inCase, row)),

@@ -1,9 +1,11 @@
 import { closest } from "fastest-levenshtein";
+import type { Guarantee } from "../../properties/guarantee.ts";
 import {
   type SystemChecks,
   type SystemUnderTest,
   underTest,
 } from "../../properties/system-checks.ts";
+import type { Timing } from "../../properties/timing.ts";
 import type { Driver } from "../../sim/client/driver.ts";
 import type { Deployment, Plan, System } from "../../sim/kernel/system.ts";
 import { defaults, type Settings, shownSettings, type Values } from "../../sim/parts/setting.ts";
@@ -21,6 +23,10 @@ export interface Protocol<Table extends Settings> {
   readonly posture?: System["posture"];
   /** What must hold of it after every step, and more. Default: what holds of any system. */
   readonly checks?: SystemChecks;
+  /** Checked at the end of every run, whatever the scenario expects. */
+  readonly guarantees?: readonly Guarantee[];
+  /** Its timeouts and clock tolerances. Random faults are scaled to them. */
+  readonly timing?: Partial<Timing>;
   /** What clients know of it: its names of consistency, and more. Default: strong and eventual reads. */
   readonly driver?: Driver;
 }
@@ -29,7 +35,7 @@ export interface Protocol<Table extends Settings> {
 export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
-  const { name, settings: table = {} as Table, posture, status } = spec;
+  const { name, settings: table = {} as Table, posture, status, guarantees, timing } = spec;
   const withValues = (values: Values<Table>): System => ({
     name,
     settings: shownSettings(table, values),
@@ -42,6 +48,8 @@ export function protocol<Table extends Settings = Record<never, never>>(
     {
       invariants: [],
       ...(status && { status }),
+      ...(guarantees && { guarantees }),
+      ...(timing && { timing: () => timing }),
       ...spec.checks,
     },
     spec.driver,

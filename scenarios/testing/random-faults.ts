@@ -1,6 +1,7 @@
 import type fc from "fast-check";
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import { faultSchedules } from "../../properties/generators/fault-schedules.ts";
+import { systemTiming } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Scenario } from "../scenario.ts";
 
@@ -27,6 +28,7 @@ export function randomFaults(
     machines: first.system.deploy({ zones, clients }).machines,
     zones: zones.map(({ name }) => name),
     duration: first.duration ?? scenario.duration,
+    timing: systemTiming(first.system),
     ...options,
   });
 }

@@ -8,7 +8,7 @@ export interface SimulateOptions {
   readonly seed?: number;
   /** Settings as texts: { leaderLease: "1s", "client.timeout": "500ms" }; `bug` switches mistakes on. */
   readonly changes?: Readonly<Record<string, string>>;
-  /** Faults drawn from the seed on top, so much worse than usual (1); invariants alone are judged. */
+  /** Adds random faults of this intensity (1 is usual). Numeric expectations are then dropped. */
   readonly weather?: number;
   /** Every event twice, on frozen state: some fifty times slower, and it finds impure handlers. */
   readonly check?: boolean;

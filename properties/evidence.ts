@@ -1,0 +1,168 @@
+/** What a verdict rests on, summed over cases and runs, and in words. */
+
+import { countOf, countText } from "./number-text.ts";
+import type { CaseResult, RunEvidence } from "./result.ts";
+
+/** The evidence of all cases of one seed. */
+export interface SeedEvidence extends RunEvidence {
+  /** The checks that reached a verdict. */
+  readonly checks: readonly string[];
+}
+
+/** The evidence of many seeds. */
+export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
+  readonly runs: number;
+  readonly runsWithFaults: number;
+  /** For each check, the number of runs in which it reached a verdict. */
+  readonly checks: readonly { readonly name: string; readonly runs: number }[];
+  /** For each check, the number of runs that left it out, and the most frequent reason. */
+  readonly skipped: readonly {
+    readonly name: string;
+    readonly runs: number;
+    readonly reason: string;
+  }[];
+}
+
+type Counts = Omit<RunEvidence, "skipped">;
+
+const noCounts: Counts = {
+  faults: 0,
+  requestsServed: 0,
+  writesAttempted: 0,
+  writesAcknowledged: 0,
+  writesReadBack: 0,
+};
+
+const addCounts = (one: Counts, other: Counts): Counts => ({
+  faults: one.faults + other.faults,
+  requestsServed: one.requestsServed + other.requestsServed,
+  writesAttempted: one.writesAttempted + other.writesAttempted,
+  writesAcknowledged: one.writesAcknowledged + other.writesAcknowledged,
+  writesReadBack: one.writesReadBack + other.writesReadBack,
+});
+
+export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
+  const all = cases.flatMap(({ evidence = [] }) => evidence);
+  const decided = cases
+    .flatMap(({ properties }) => properties)
+    .filter(({ verdict }) => verdict !== "unknown");
+  const skipped = new Map(all.flatMap((each) => each.skipped).map((each) => [each.name, each]));
+  return {
+    ...all.reduce(addCounts, noCounts),
+    checks: [...new Set(decided.map(({ name }) => name))],
+    skipped: [...skipped.values()],
+  };
+}
+
+export class EvidenceTotals {
+  private counts = noCounts;
+  private runs = 0;
+  private runsWithFaults = 0;
+  private readonly checks = new Map<string, number>();
+  private readonly reasons = new Map<string, Map<string, number>>();
+
+  add(seed: SeedEvidence): void {
+    this.counts = addCounts(this.counts, seed);
+    this.runs += 1;
+    if (seed.faults > 0) this.runsWithFaults += 1;
+    for (const name of seed.checks) increment(this.checks, name);
+    for (const { name, reason } of seed.skipped) {
+      this.reasons.set(name, increment(this.reasons.get(name) ?? new Map(), reason));
+    }
+  }
+
+  /** The result does not depend on the order in which seeds were added. */
+  summarize(): SearchEvidence {
+    const { counts, runs, runsWithFaults } = this;
+    return {
+      runs,
+      runsWithFaults,
+      ...counts,
+      checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
+      skipped: sortByKey(this.reasons).map(([name, reasons]) => ({
+        name,
+        runs: [...reasons.values()].reduce((sum, count) => sum + count),
+        reason: sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
+      })),
+    };
+  }
+}
+
+const increment = (counts: Map<string, number>, key: string): Map<string, number> =>
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+
+const sortByKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
+  [...map].sort(([one], [other]) => (one < other ? -1 : 1));
+
+/**
+ * Faults may block the whole workload of one seed. If that happens on every seed, the search has tested
+ * nothing: this returns the reason.
+ */
+export function explainEmptySearch(evidence: SearchEvidence): string | undefined {
+  if (evidence.runsWithFaults === 0 || evidence.skipped.length === 0) return undefined;
+  const isEmpty = evidence.writesAttempted > 0 && evidence.writesAcknowledged === 0;
+  return isEmpty ? `no write was acknowledged in ${countOf(evidence.runs, "run")}.` : undefined;
+}
+
+/** Labeled lines for a terminal or a page. */
+export type EvidenceLines = readonly (readonly [label: string, text: string])[];
+
+export const describeRunEvidence = (evidence: RunEvidence): EvidenceLines => [
+  ["faults", `${countText(evidence.faults)} injected`],
+  ...describeWrites(evidence),
+  ...describeSkipped("left out", evidence.skipped),
+];
+
+export function describeSearchEvidence(evidence: SearchEvidence): EvidenceLines {
+  const { runs, runsWithFaults, faults, checks, skipped } = evidence;
+  const ran = new Set(checks.map(({ name }) => name));
+  const listed = checks.map((each) =>
+    each.runs === runs ? each.name : `${each.name} (${countOf(each.runs, "run")})`,
+  );
+  return [
+    [
+      "faults",
+      `${countText(faults)} injected, in ${countText(runsWithFaults)} of ${countOf(runs, "run")}`,
+    ],
+    ...describeWrites(evidence),
+    ["checked", abbreviate(listed) || "nothing"],
+    ...describeSkipped(
+      "left out",
+      skipped
+        .filter(({ name }) => ran.has(name))
+        .map((each) => ({ ...each, name: `${each.name} (${countOf(each.runs, "run")})` })),
+    ),
+    ...describeSkipped(
+      "never checked",
+      skipped.filter(({ name }) => !ran.has(name)),
+    ),
+  ];
+}
+
+const describeWrites = ({
+  writesAttempted,
+  writesAcknowledged,
+  writesReadBack,
+}: Counts): EvidenceLines =>
+  writesAttempted === 0
+    ? []
+    : [
+        [
+          "writes",
+          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them to items that were read back at the end`,
+        ],
+      ];
+
+/** One line per reason. */
+const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): EvidenceLines =>
+  [...new Set(skipped.map(({ reason }) => reason))].map((reason, index) => {
+    const names = skipped.filter((each) => each.reason === reason).map(({ name }) => name);
+    return [index === 0 ? label : "", `${abbreviate(names)}: ${reason}`];
+  });
+
+/** A sweep of all scenarios has hundreds of checks. Its JSON output lists them all. */
+const maxNames = 60;
+
+const abbreviate = (names: readonly string[]): string =>
+  names.slice(0, maxNames).join(", ") +
+  (names.length > maxNames ? ` and ${names.length - maxNames} more` : "");

@@ -31,9 +31,12 @@ function differenceOf(first: RunOutput, second: RunOutput): string | undefined {
   for (const [index, { result }] of first.recording.cases.entries()) {
     const parting = partingOf(result.name, first.traces[index]!, second.traces[index]!);
     if (parting !== undefined) return partingInWords(parting, ["first", "then"]);
-    const other = second.recording.cases[index]!.result;
-    if (result.fingerprint !== other.fingerprint) {
+    const [before, after] = [first.fingerprints[index]!, second.fingerprints[index]!];
+    if (before.states !== after.states) {
       return `in the states of the roles at the end of ${result.name}, though every event is the same`;
+    }
+    if (before.combined !== after.combined) {
+      return `in the values stored or returned in ${result.name}, though every event is the same`;
     }
   }
   return undefined;

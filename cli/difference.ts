@@ -17,14 +17,22 @@ export interface Parting {
 /** Undefined when both traces are the same. */
 export function partingOf(name: string, first: Trace, second: Trace): Parting | undefined {
   const difference = firstDifference(first, second);
-  if (difference === undefined) return undefined;
-  const there = difference.first ?? difference.second;
+  return difference && describeParting(name, difference.first, difference.second);
+}
+
+/** An undefined record means that its trace has ended. */
+export function describeParting(
+  name: string,
+  first: TraceRecord | undefined,
+  second: TraceRecord | undefined,
+): Parting {
+  const there = first ?? second;
   return {
     case: name,
     event: there?.event ?? there?.cause,
     time: there?.time,
-    first: inWords(difference.first),
-    second: inWords(difference.second),
+    first: inWords(first),
+    second: inWords(second),
   };
 }
 

@@ -20,10 +20,11 @@ export function keepRun(io: Io, folder: string, request: RunRequest, output: Run
     ...asked,
     configHash,
     fingerprint,
-    cases: cases.map(({ name, fingerprint: mark, events }) => ({
+    cases: cases.map(({ name, fingerprint: mark, events }, index) => ({
       name,
       fingerprint: mark,
       events,
+      parts: output.fingerprints[index]!.parts,
     })),
   };
   writeFolder(io, folder, artefactsOf(recording, traces, run, flags.traceAll === true));

@@ -13,8 +13,7 @@ test("a run's config.json is as it was written, and is run again", async (t) => 
   t.false(edited);
   t.like(run, { scenario: "all-well", seed: 7, fingerprint: "6b84fe77b9c7617c" });
   const { code, out, err } = await desk(t).type("replay", path("config.json"), "--json");
-  // A seed is bound to a version: the run may be another one by now.
-  t.true(code === 0 || code === 1, err);
+  t.is(code, 0, out + err);
   t.is(JSON.parse(out).recorded, run.fingerprint);
 });
 

@@ -1,19 +1,24 @@
-import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { countOf } from "../properties/number-text.ts";
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { type RunOutput, runScenario } from "../scenarios/run.ts";
 import type { Scenario } from "../scenarios/scenario.ts";
-import type { Trace } from "../sim/kernel/trace.ts";
-import { type Parting, partingInWords, partingOf } from "./difference.ts";
+import type { Parting } from "./difference.ts";
 import type { Io } from "./io.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { progressOn } from "./progress.ts";
+import { type PairedCases, pairCases } from "./replay/case-pairs.ts";
+import { compareRun, type ReplayEvidence } from "./replay/run-comparison.ts";
+import {
+  describeVersionChange,
+  formatStoredVersion,
+  hasStateFingerprint,
+} from "./replay/stored-version.ts";
 import { replayCommand } from "./replay-command.ts";
 import type { ReadRunFile, RunFile } from "./run-file.ts";
 import { optionsFor } from "./run-request.ts";
 import { checkChanges } from "./settings.ts";
-import { decodeTraceFile, type NamedTraces } from "./trace-file.ts";
-import { readVersion } from "./version.ts";
+import { UsageError } from "./usage-error.ts";
+import { formatVersion, readVersion } from "./version.ts";
 import { chooseWorkload, type WorkloadInput } from "./workload-input.ts";
 
 /** What a recorded run came to when it was run again. */
@@ -31,7 +36,10 @@ export interface ReplayOutcome {
   /** Fingerprints. */
   readonly recorded: string;
   readonly now: string;
-  /** The first event that differs, where the recorded trace tells. */
+  readonly versions: { readonly recorded: string; readonly now: string };
+  /** The evidence for `identical`. Event counts alone are weak evidence. */
+  readonly compared: readonly ReplayEvidence[];
+  /** The first event or response that differs, if the stored trace or history shows it. */
   readonly difference: Parting | null;
   /** What may explain it: an edited file, another version, a changed workload. */
   readonly remarks: readonly string[];
@@ -50,6 +58,7 @@ export function runAgain(
   folder: string,
   watched: boolean,
 ): Rerun {
+  if (run.cases.length === 0) throw new UsageError('the run is damaged: "cases" is empty');
   checkChanges(scenario, run.changes);
   const input =
     run.workload &&
@@ -76,112 +85,66 @@ function pathOf(io: Io, from: string, folder: string): string {
   return !existsSync(resolve(io.directory, from)) && existsSync(beside) ? beside : from;
 }
 
-/** @param file path of the run file: the recorded trace lies beside it */
-export function compareWith(file: string, read: ReadRunFile, rerun: Rerun): ReplayOutcome {
-  const { run } = read;
-  const { fingerprint } = rerun.output.recording.result;
-  const identical = fingerprint === run.fingerprint && sameCases(run, rerun.output);
-  const comparison = identical
-    ? { sentence: sameSentence(rerun) }
-    : compareTraces(file, read, rerun);
-  return {
-    identical,
-    sentence: comparison.sentence,
-    scenario: run.scenario,
-    seed: run.seed,
-    recorded: run.fingerprint,
-    now: fingerprint,
-    difference: comparison.difference ?? null,
-    remarks: remarksOn(read, rerun),
-  };
-}
-
-const sameCases = ({ cases }: RunFile, { recording }: RunOutput): boolean =>
-  cases.length === recording.cases.length &&
-  recording.cases.every(({ result }, index) => {
-    const { name, fingerprint, events } = cases[index]!;
-    return name === result.name && fingerprint === result.fingerprint && events === result.events;
-  });
-
-const sameSentence = ({ output }: Rerun): string =>
-  `${output.recording.result.events} events gave the recorded fingerprint ${output.recording.result.fingerprint}.`;
-
-interface Comparison {
-  readonly sentence: string;
-  readonly difference?: Parting;
-}
-
-function compareTraces(file: string, read: ReadRunFile, { output }: Rerun): Comparison {
-  const recorded = recordedTraces(join(dirname(file), "trace.bin"));
-  if (typeof recorded === "string") {
-    return { sentence: `The fingerprints differ; at which event cannot be said: ${recorded}.` };
-  }
-  const now = output.recording.cases.map(({ result }, index) => ({
-    name: result.name,
-    trace: output.traces[index]!,
-  }));
-  for (const { name, trace } of now) {
-    const before = recorded.find((each) => each.name === name)?.trace;
-    if (before === undefined) return { sentence: `The recorded run has no case "${name}".` };
-    const difference = partingOf(name, before, trace);
-    if (difference === undefined) continue;
-    const words = partingInWords(difference, ["recorded", "now"]);
-    return { sentence: `The runs part ${words}.`, difference };
-  }
-  return { sentence: noParting(recorded, now, read, output) };
-}
-
-/** Every event is the same, and yet something is not: the file, or a state that no event shows. */
-function noParting(
-  recorded: NamedTraces,
-  now: NamedTraces,
+/** @param file path of the run file; the stored trace and history are in the same folder */
+export function compareWith(
+  file: string,
   { run, edited }: ReadRunFile,
-  { recording }: RunOutput,
-): string {
-  if (recorded.length !== now.length) {
-    return `The recorded run has ${countOf(recorded.length, "case")}, this one ${now.length}.`;
-  }
-  const records = now.reduce((sum, { trace }: { readonly trace: Trace }) => sum + trace.length, 0);
-  const wrong = recording.cases.find(
-    ({ result }, index) => run.cases[index]?.fingerprint !== result.fingerprint,
-  );
-  const what =
-    wrong === undefined ? "counts or fingerprint" : `fingerprint of ${wrong.result.name}`;
-  const why = edited
-    ? `only the ${what} in the file is another`
-    : "only the states that the roles ended in are others";
-  return `All ${records} records of the trace are the same, ${why}.`;
-}
-
-/** A string says why there are none. */
-function recordedTraces(file: string): NamedTraces | string {
-  if (!existsSync(file)) return "trace.bin is not beside the file";
-  try {
-    return decodeTraceFile(readFileSync(file));
-  } catch (error) {
-    return `trace.bin is damaged (${error instanceof Error ? error.message : String(error)})`;
-  }
-}
-
-function remarksOn({ run, edited }: ReadRunFile, { output, input }: Rerun): readonly string[] {
-  const { number, commit } = readVersion();
-  const { configHash } = output.recording.result;
+  { output, input }: Rerun,
+): ReplayOutcome {
+  const { fingerprint, configHash } = output.recording.result;
   const sha256 = input?.source.sha256;
-  return [
+  const inputChanges = [
     ...(edited ? ["the file has been edited since it was written"] : []),
-    ...(run.version === number
-      ? []
-      : [
-          `it was recorded by quorate ${run.version}, this is ${number}: a seed is bound to a version`,
-        ]),
-    ...(run.version !== number || run.commit === commit
-      ? []
-      : [`it was recorded at commit ${run.commit ?? "unknown"}, this is ${commit ?? "unknown"}`]),
-    ...(run.configHash === configHash
-      ? []
-      : [`scenario or settings are others: their hash was ${run.configHash}, now ${configHash}`]),
     ...(sha256 === run.workload?.sha256
       ? []
       : [`the workload ${run.workload?.from} has changed since: its SHA-256 is ${sha256}`]),
   ];
+  const cases = pairCases(run.cases, output);
+  const stored = { run, folder: dirname(file), hasChangedInput: inputChanges.length > 0 };
+  const { identical, sentence, compared, difference, remarks } = compareRun(stored, cases);
+  const isVerified = identical && (compared.includes("fingerprint") || compared.includes("trace"));
+  return {
+    identical,
+    sentence: identical ? sentence : sentence + describeVersionChange(run),
+    scenario: run.scenario,
+    seed: run.seed,
+    recorded: run.fingerprint,
+    now: fingerprint,
+    versions: { recorded: run.version, now: readVersion().number },
+    compared,
+    difference: difference ?? null,
+    remarks: [
+      ...inputChanges,
+      ...describeVersions(run),
+      ...remarks,
+      ...describeCaseChanges(cases),
+      ...(isVerified || run.configHash === configHash
+        ? []
+        : [
+            `the scenario has changed, or a setting was changed or added: their hash was ${run.configHash}, now ${configHash}`,
+          ]),
+    ],
+  };
 }
+
+function describeVersions(run: RunFile): readonly string[] {
+  const [recorded, now] = [formatStoredVersion(run), formatVersion(readVersion())];
+  return [
+    ...(recorded === now ? [] : [`the run was recorded by ${recorded}; this is ${now}`]),
+    ...(hasStateFingerprint(run)
+      ? [
+          "version 0.1.0 also hashed private state, so the two fingerprints differ even for the same events",
+        ]
+      : []),
+  ];
+}
+
+const describeCaseChanges = ({ pairs, added }: PairedCases): readonly string[] => [
+  ...pairs
+    .filter(({ stored, recording }) => stored.name !== recording.result.name)
+    .map(
+      ({ stored, recording }) =>
+        `the case "${stored.name}" was compared with "${recording.result.name}"`,
+    ),
+  ...added.map((name) => `the case "${name}" is new and was not compared`),
+];

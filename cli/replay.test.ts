@@ -76,7 +76,7 @@ for (const [what, from, to] of edits) {
     t.true(out.includes("\nnote      the file has been edited since it was written\n"));
     t.regex(
       out,
-      /\ndifferent — The runs part at event \d+ of dynamodb \(\d+\.\d{3} ms\): recorded ".+", now ".+"\.\n$/,
+      /\ndifferent — The run first differs at event \d+ of dynamodb \(\d+\.\d{3} ms\): recorded ".+", now ".+"\.\n$/,
     );
     const { difference } = JSON.parse((await made.type("replay", "run", "--json")).out) as {
       readonly difference: { readonly event: number; readonly time: number };
@@ -91,7 +91,7 @@ test("an edited setting changes the hash of the configuration, and that is said"
   const { out } = await made.type("replay", "run");
   t.regex(
     out,
-    /note +scenario or settings are others: their hash was [0-9a-f]{16}, now [0-9a-f]{16}\n/,
+    /note +the scenario has changed, or a setting was changed or added: their hash was\s+[0-9a-f]{16},\s+now\s+[0-9a-f]{16}\n/,
   );
 });
 
@@ -100,10 +100,7 @@ test("an edited fingerprint is told apart from a run that differs", async (t) =>
   edit(made, (text) => text.replaceAll(/"fingerprint": "[0-9a-f]{4}/g, '"fingerprint": "0000'));
   const { code, out } = await made.type("replay", "run");
   t.is(code, 1);
-  t.regex(
-    out,
-    /All \d+ records of the trace are the same, only the fingerprint of dynamodb in the file is another\.\n$/,
-  );
+  t.regex(out, /does not have the fingerprint in the file; no other difference was found\.\n$/);
 });
 
 test("an edited count of events is noticed", async (t) => {
@@ -111,7 +108,7 @@ test("an edited count of events is noticed", async (t) => {
   edit(made, (text) => text.replace(/"events": \d+/, '"events": 3'));
   const { code, out } = await made.type("replay", "run");
   t.is(code, 1);
-  t.regex(out, /only the counts or fingerprint in the file is another\.\n$/);
+  t.regex(out, /The run had 3 events in dynamodb, and now has \d+\.\n$/);
 });
 
 test("another version repeats the run too, and says that it is another", async (t) => {
@@ -121,7 +118,7 @@ test("another version repeats the run too, and says that it is another", async (
   t.is(code, 0);
   t.regex(
     out,
-    /note +it was recorded by quorate 0\.0\.1, this is \d+\.\d+\.\d+: a seed is bound to a version\n/,
+    /note +the run was recorded by quorate 0\.0\.1[^;]*;\s+this\s+is\s+quorate\s+\d+\.\d+\.\d+/,
   );
 });
 
@@ -134,15 +131,12 @@ test("without the recorded trace a difference is known but not its place", async
   t.is(damaged.code, 1);
   t.regex(
     damaged.out,
-    /^different — The fingerprints differ; at which event cannot be said: trace\.bin is damaged \(/,
+    /^different — The run had .+; the first difference cannot be located because trace\.bin is damaged \(/,
   );
   rmSync(trace);
   const missing = await made.type("replay", "run", "--quiet");
   t.is(missing.code, 1);
-  t.is(
-    missing.out,
-    "different — The fingerprints differ; at which event cannot be said: trace.bin is not beside the file.\n",
-  );
+  t.regex(missing.out, /^different — .+ cannot be located because trace\.bin is missing\.\n$/);
 });
 
 const refused: readonly (readonly [
@@ -216,6 +210,6 @@ test("a log that has changed since is named, even if the trace does not show it"
   writeFileSync(log, "time,operation,key,bytes\n0.1,put,k2,100\n");
   const { code, out } = await made.type("replay", "run");
   t.is(code, 1);
-  t.true(out.endsWith(", only the states that the roles ended in are others.\n"));
+  t.regex(out, /history first differs at .+ key "k1"; now .+ key "k2"\.\n$/);
   t.regex(out, /note +the workload requests\.csv has changed since: its SHA-256 is\s+[0-9a-f]{64}/);
 });

@@ -96,14 +96,15 @@ function inWords(io: Io, flags: Flags, { run }: ReadRunFile, outcome: ReplayOutc
   const paint = paintFor(io.out, io, flags.color);
   const { identical, sentence, remarks } = outcome;
   const verdict = identical ? "holds" : "broken";
-  const last = `${paint.verdict[verdict](paint.bold(identical ? "identical" : "different"))} — ${sentence}\n`;
+  const last = `${paint.verdict[verdict](paint.bold(identical ? "identical" : "different"))} — ${printable(sentence)}\n`;
   if (flags.quiet) return last;
   const lines: readonly (readonly [string, string])[] = [
     ["scenario", run.scenario],
     ["seed", `${run.seed}`],
     ["recorded", outcome.recorded],
     ["now", outcome.now],
-    ...remarks.map((remark) => ["note", remark] as const),
+    ["compared", outcome.compared.join(", ").replaceAll("-", " ") || "case names"],
+    ...remarks.map((remark) => ["note", printable(remark)] as const),
   ];
   return fields(lines, widthOf(io.out)) + last;
 }

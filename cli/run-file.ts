@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import * as v from "valibot";
+import type { FingerprintParts } from "../scenarios/runner/case-fingerprint.ts";
 import { readSchedule } from "../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../sim/faults/schedule.ts";
 import { parseDuration } from "../sim/parts/duration-text.ts";
@@ -72,6 +73,8 @@ export interface CaseMark {
   readonly name: string;
   readonly fingerprint: string;
   readonly events: number;
+  /** Absent in runs of version 0.1.0. */
+  readonly parts?: FingerprintParts;
 }
 
 /** A run file as read, and whether it is as it was written. */
@@ -111,7 +114,14 @@ const runParts = onlyOf({
   workload: v.exactOptional(onlyOf({ from: text, sha256: v.exactOptional(text), scale: positive })),
   configHash: text,
   fingerprint: text,
-  cases: listOf(onlyOf({ name: text, fingerprint: text, events: count })),
+  cases: listOf(
+    onlyOf({
+      name: text,
+      fingerprint: text,
+      events: count,
+      parts: v.exactOptional(onlyOf({ events: text, history: text, storage: text })),
+    }),
+  ),
 });
 
 /**

@@ -36,8 +36,12 @@ const shorter = (scenario: Scenario): Scenario => ({
   settle: seconds(2),
 });
 
+/** Includes private state, which must be deterministic too. */
 const fingerprint = (scenario: Scenario, seed: number, mode: "fast" | "check"): string =>
-  runScenario(scenario, { seed, changes: {}, mode, record: false }).recording.result.fingerprint;
+  JSON.stringify(
+    runScenario(scenario, { seed, changes: {}, mode, record: false, hashStates: true })
+      .fingerprints,
+  );
 
 for (const scenario of all) {
   test(`${scenario.name} twice in one process is the same run, byte for byte`, (t) => {
@@ -61,8 +65,8 @@ test("leader-crash in another process is the same run", (t) => {
   const code = `
     import { runScenario } from "./scenarios/run.ts";
     import scenario from "./scenarios/leader-crash.ts";
-    const options = { seed: 5, changes: {}, mode: "fast", record: false };
-    console.log(runScenario(scenario, options).recording.result.fingerprint);
+    const options = { seed: 5, changes: {}, mode: "fast", record: false, hashStates: true };
+    console.log(JSON.stringify(runScenario(scenario, options).fingerprints));
   `;
   const printed = execFileSync(
     process.execPath,

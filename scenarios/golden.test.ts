@@ -1,21 +1,17 @@
 /**
- * Stored fingerprints and numbers of every scenario, for a few seeds. `npm run golden` rewrites
- * them; a person reads the difference and says in the commit why it changed. A changed fingerprint
- * with the same numbers may be a refactoring; changed numbers need a reason.
+ * The stored fingerprints, metrics and checks of every scenario. `npm run golden` rewrites them. A
+ * refactoring changes none of them, so explain every difference in the commit.
  */
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import type { CaseResult } from "../properties/result.ts";
+import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
+import { scenarioNames } from "./baselines/scenario-names.test-helper.ts";
 import { runScenario } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
 
 const here = new URL("./", import.meta.url);
-const names = readdirSync(here)
-  .filter(
-    (file) => file.endsWith(".ts") && !/^(run|scenario|claims|topics)\.ts$|\.test\.ts$/.test(file),
-  )
-  .map((file) => file.replace(".ts", ""));
 
 /** A second seed only where the first has fewer events: the rest take their time elsewhere. */
 const fewEvents = 300_000;
@@ -40,13 +36,23 @@ function goldenOf(
   scenario: Scenario,
   seed: number,
 ): { readonly text: string; readonly events: number } {
-  const { result } = runScenario(scenario, {
+  const {
+    recording: { result },
+    fingerprints,
+  } = runScenario(scenario, {
     seed,
     changes: {},
     mode: "fast",
     record: false,
-  }).recording;
-  const cases = result.cases.map((each) => caseLines(each, figuresOf(scenario)));
+  });
+  const cases = result.cases.flatMap((each, index) => {
+    const { events, history, storage } = fingerprints[index]!.parts;
+    return [
+      caseLines(each, figuresOf(scenario)),
+      `    hashes: events ${events}, history ${history}, storage ${storage}`,
+      ...(seed === 1 ? [formatChecks(each.properties)] : []),
+    ];
+  });
   const head = `seed ${seed}  ${result.verdict}  ${result.fingerprint}`;
   // Once is enough: the same sentence has another seed's figures.
   const answer = seed === 1 && result.cause !== undefined ? [`  answer: ${result.sentence}`] : [];
@@ -68,7 +74,7 @@ function caseLines(
   return `  ${name}: ${verdict}, ${events} events, ${numbers}`;
 }
 
-for (const name of names) {
+for (const name of scenarioNames) {
   test.serial(
     `${name} gives its stored fingerprints and numbers, and its name is its file's`,
     async (t) => {
@@ -80,7 +86,8 @@ for (const name of names) {
       const file = new URL(`./golden/${name}.txt`, here);
       if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
       t.true(existsSync(file), "no golden yet: run `npm run golden`");
-      t.is(text, readFileSync(file, "utf8"));
+      const stored = readFileSync(file, "utf8");
+      t.is(omitAddedChecks(text, stored), stored);
     },
   );
 }

@@ -7,10 +7,11 @@ import { inOrder } from "../properties/coverage/features.ts";
 import type { Measures, Verdict } from "../properties/property.ts";
 import type { CaseResult, PropertyResult, RunRecording } from "../properties/result.ts";
 import type { Workload } from "../sim/client/workload.ts";
-import { Fingerprint } from "../sim/kernel/fingerprint.ts";
+import { combineFingerprints } from "../sim/kernel/fingerprint.ts";
 import type { Scratch } from "../sim/kernel/scratch.ts";
 import type { Trace } from "../sim/kernel/trace.ts";
 import { answerOf } from "./runner/answer.ts";
+import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
 import { configHash } from "./runner/config-hash.ts";
 import { worst } from "./runner/judge.ts";
 import { type Prepared, prepare } from "./runner/prepare.ts";
@@ -35,6 +36,8 @@ export interface RunOptions {
   readonly coverage?: true;
   /** Take down what is billed by use. */
   readonly usage?: true;
+  /** Also hash the private state of the roles, as a recorded run does, to detect nondeterminism. */
+  readonly hashStates?: true;
 }
 
 export interface Progress {
@@ -48,6 +51,8 @@ export interface RunOutput {
   readonly recording: RunRecording;
   /** One a case, when recorded. */
   readonly traces: readonly Trace[];
+  /** One per case. */
+  readonly fingerprints: readonly CaseFingerprint[];
   /** What all cases came to, each once, in order: see `properties/reaching`. Empty unless asked for. */
   readonly reached: readonly string[];
 }
@@ -63,6 +68,7 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
       record: options.record,
       coverage: options.coverage === true,
       usage: options.usage === true,
+      hashStates: options.record || options.hashStates === true,
       maxEvents: options.maxEvents,
       scratch: options.scratch,
       onlyOnce: true,
@@ -75,7 +81,13 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunOutput 
   });
   const traces = runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace]));
   const reached = inOrder(runs.flatMap((run) => run.reached));
-  return { recording: recordingOf(scenario, options, prepared, runs), traces, reached };
+  const fingerprints = runs.map((run) => run.fingerprint);
+  return {
+    recording: recordingOf(scenario, options, prepared, runs),
+    traces,
+    fingerprints,
+    reached,
+  };
 }
 
 function recordingOf(
@@ -98,7 +110,7 @@ function recordingOf(
       source: scenario.source,
       seed,
       configHash: configHash(scenario, prepared),
-      fingerprint: combined(results.map(({ fingerprint }) => fingerprint)),
+      fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
       verdict,
       sentence,
       ...(cause === undefined ? {} : { cause }),
@@ -149,13 +161,6 @@ function counted(results: readonly CaseResult[]): string {
   if (holding === 0) return `All ${breaking} cases fail as expected.`;
   const hold = holding === 1 ? "1 case holds" : `${holding} cases hold`;
   return `${hold}, and ${breaking} ${breaking === 1 ? "fails" : "fail"} as expected.`;
-}
-
-function combined(fingerprints: readonly string[]): string {
-  if (fingerprints.length === 1) return fingerprints[0]!;
-  const print = new Fingerprint();
-  for (const fingerprint of fingerprints) print.addText(fingerprint);
-  return print.hex();
 }
 
 function replayCommand(

@@ -5,6 +5,8 @@ import { resolveScenario } from "../../scenarios/scenario.ts";
 import { scriptedScenario } from "../../scenarios/shrinking/scripted-scenario.ts";
 import { isBreach, scriptOptions } from "../../scenarios/shrinking/trial.ts";
 import { didYouMean } from "../nearest.ts";
+import { compareShrunkRun, type ShrunkComparison } from "../replay/shrunk-comparison.ts";
+import { describeVersionChange, hasStateFingerprint } from "../replay/stored-version.ts";
 import { scenarioAsked } from "../scenario-asked.ts";
 import { checkChanges } from "../settings.ts";
 import { UsageError } from "../usage-error.ts";
@@ -14,8 +16,9 @@ import { type ScenarioFile, scriptOf } from "./scenario-file.ts";
 export interface ScenarioReplay {
   /** The check broke again. */
   readonly reproduced: boolean;
-  /** And every event was the same. */
+  /** And nothing in `compared` differs. */
   readonly identical: boolean;
+  readonly compared: ShrunkComparison["compared"];
   readonly sentence: string;
   readonly scenario: string;
   readonly case: string;
@@ -36,7 +39,8 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
   const { property } = breaks;
   checkChanges(scenario, file.changes);
   const chosen = caseNamed(scenario, file);
-  const result = runAgain(scenario, chosen, file);
+  const output = runAgain(scenario, chosen, file);
+  const result = output.recording.result.cases[0]!;
   const checks = result.properties.map((each) => each.name);
   if (!checks.includes(property)) {
     const hint = didYouMean(property, checks);
@@ -44,14 +48,17 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
   }
   const found = result.properties.find((each) => isBreach(each, property));
   const now = result.fingerprint;
-  const same = now === recorded ? "by the same events" : "though by other events";
+  const { isSame, compared, phrase } = compareShrunkRun(file, output, found?.at);
+  const identical = found !== undefined && isSame;
+  const sentence =
+    found === undefined
+      ? `${property} does not break any more.`
+      : `${property} breaks again, ${phrase}: ${found.reason}.`;
   return {
     reproduced: found !== undefined,
-    identical: found !== undefined && now === recorded,
-    sentence:
-      found === undefined
-        ? `${property} does not break any more.`
-        : `${property} breaks again, ${same}: ${found.reason}.`,
+    identical,
+    compared,
+    sentence: identical ? sentence : sentence + describeVersionChange(file),
     scenario: scenario.name,
     case: file.case,
     seed,
@@ -64,7 +71,10 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
 function runAgain(scenario: Scenario, chosen: Case, file: ScenarioFile) {
   try {
     const scripted = scriptedScenario(scenario, chosen, scriptOf(file), file.breaks.property);
-    return runScenario(scripted, scriptOptions(file, false)).recording.result.cases[0]!;
+    return runScenario(scripted, {
+      ...scriptOptions(file, false),
+      ...(hasStateFingerprint(file) && { hashStates: true }),
+    });
   } catch (error) {
     if (error instanceof RangeError) throw new UsageError(error.message);
     throw error;

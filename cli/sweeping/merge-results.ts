@@ -1,3 +1,4 @@
+import { formatStoredVersion } from "../replay/stored-version.ts";
 import { UsageError } from "../usage-error.ts";
 import { onlyNew } from "./known-runs.ts";
 import { type Plan, unitName } from "./plan.ts";
@@ -19,6 +20,7 @@ export function mergeResults(parts: readonly NamedResults[]): Results {
   if (first === undefined) throw new UsageError("nothing to merge: expected a results.jsonl");
   const known = new Map<string, { readonly line: SeedLine; readonly from: string }>();
   for (const { name, head, lines } of parts) {
+    requireSameVersion(first, { name, head });
     const other = difference(first.head, head);
     if (other !== undefined) {
       throw new UsageError(
@@ -36,16 +38,21 @@ export function mergeResults(parts: readonly NamedResults[]): Results {
   return { head, lines: inOrder(onlyNew(inPlanOrder(lines))) };
 }
 
+/** Versions may run other checks and draw other faults, so their verdicts cannot be added up. */
+function requireSameVersion(
+  first: NamedResults,
+  { name, head }: Omit<NamedResults, "lines">,
+): void {
+  const [expected, found] = [formatStoredVersion(first.head), formatStoredVersion(head)];
+  if (found === expected) return;
+  throw new UsageError(
+    `${name} was written by ${found} and ${first.name} by ${expected}: run all shards with the same version`,
+  );
+}
+
 /** The first thing in which two plans differ, but for their shards. */
 function difference(one: Head, other: Head): string | undefined {
-  const parts: readonly (keyof Plan | "version" | "commit")[] = [
-    "version",
-    "commit",
-    "scenarios",
-    "seeds",
-    "manner",
-    "coverage",
-  ];
+  const parts: readonly (keyof Plan)[] = ["scenarios", "seeds", "manner", "coverage"];
   return parts.find((part) => JSON.stringify(one[part]) !== JSON.stringify(other[part]));
 }
 

@@ -17,6 +17,7 @@ import type { Trace } from "../../sim/kernel/trace.ts";
 import type { Case } from "../scenario.ts";
 import { type Assembled, forgetBeginning } from "./assemble.ts";
 import { bandsOf } from "./bands.ts";
+import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
 import { shownClientSettings } from "./client-settings.ts";
 import { comeToRest } from "./come-to-rest.ts";
 import { planFilm } from "./film/film.ts";
@@ -41,6 +42,7 @@ export interface CaseOptions {
   readonly coverage: boolean;
   /** Take down what is billed. */
   readonly usage: boolean;
+  readonly hashStates?: boolean;
   readonly maxEvents: number | undefined;
   readonly scratch: Scratch | undefined;
   /** Nobody runs what was assembled a second time. */
@@ -53,6 +55,7 @@ export interface CaseOptions {
 export interface CaseRun {
   readonly recording: CaseRecording;
   readonly trace: Trace | undefined;
+  readonly fingerprint: CaseFingerprint;
   /** Empty unless asked for. */
   readonly reached: readonly string[];
 }
@@ -83,6 +86,7 @@ export function runCase(
     : undefined;
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
   const drawn = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
+  const hashes = recordFingerprint();
   const simulation = createSimulation({
     seed: options.seed,
     ...worldOf(assembled),
@@ -92,6 +96,7 @@ export function runCase(
     observers: [
       watch.observer,
       history.observer,
+      hashes.observer,
       ...recorders.flatMap(({ observer = [] }) => observer),
       ...(options.record ? [statuses.observer] : []),
       ...(coverage === undefined ? [] : [coverage.observer]),
@@ -118,7 +123,7 @@ export function runCase(
     length: Math.min(phases.loadEnds, simulation.now),
     stored,
   });
-  const fingerprint = simulation.fingerprint();
+  const fingerprint = hashes.finish(simulation, options.hashStates === true);
   // Nothing below reads states, and judging a long history needs the memory.
   simulation.forgetStates();
   const measures = numbersOf(simulation, assembled, history, own());
@@ -143,7 +148,13 @@ export function runCase(
     ...recorders.flatMap((recorder) => recorder.curves?.() ?? []),
   ];
   const result: CaseResult = {
-    ...resultOf(name, assembled, { simulation, fingerprint }, measures, judged),
+    ...resultOf(
+      name,
+      assembled,
+      { simulation, fingerprint: fingerprint.combined },
+      measures,
+      judged,
+    ),
     evidence: collectEvidence(assembled, outcome.history, simulation.now, [
       ...skipped,
       ...(judged.skipped ?? []),
@@ -154,7 +165,12 @@ export function runCase(
   const reached = coverage?.features() ?? [];
   const billed = usage === undefined ? {} : { usage };
   if (!options.record) {
-    return { recording: { ...bare(result, assembled), ...billed }, trace: undefined, reached };
+    return {
+      recording: { ...bare(result, assembled), ...billed },
+      trace: undefined,
+      fingerprint,
+      reached,
+    };
   }
   const [indexes] = recorders.flatMap((recorder) => recorder.indexes?.() ?? []);
   const ofSystem: Pick<CaseRecording, "consumers" | "tokens"> = Object.assign(
@@ -183,7 +199,7 @@ export function runCase(
     ...(checks.headline && { headings: plain(checks.headline) }),
     ...billed,
   };
-  return { recording, trace: simulation.trace, reached };
+  return { recording, trace: simulation.trace, fingerprint, reached };
 }
 
 /** Recordings are plain data. */

@@ -1,3 +1,3 @@
 /** What wrote a result: a run repeats exactly only under the same version. */
 export const tool = "quorate";
-export const version = "0.1.0";
+export const version = "0.2.0";

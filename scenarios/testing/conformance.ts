@@ -28,6 +28,7 @@ import type { System } from "../../sim/kernel/system.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { runScenario } from "../run.ts";
+import type { CaseFingerprint } from "../runner/case-fingerprint.ts";
 import { type Expectation, holds, scenario } from "../scenario.ts";
 
 /** One thing that was asked of the system. */
@@ -64,7 +65,7 @@ interface Runner {
   readonly options: ConformanceOptions;
   /** The usual load, on so many keys. */
   loadOn(keys: number): Workload;
-  run(asked: Asked): CaseRecording;
+  run(asked: Asked): CaseRecording & { readonly fingerprint: CaseFingerprint };
 }
 
 interface Asked {
@@ -116,8 +117,8 @@ function runnerOf(system: System, options: ConformanceOptions): Runner {
         seeds: { first: 1, count: 1 },
         cases: [{ system: asked.system ?? system, expect }],
       });
-      return runScenario(conformance, { seed, changes: {}, mode, record: true }).recording
-        .cases[0]!;
+      const output = runScenario(conformance, { seed, changes: {}, mode, record: true });
+      return { ...output.recording.cases[0]!, fingerprint: output.fingerprints[0]! };
     },
   };
 }
@@ -180,10 +181,10 @@ function answersEverything({ run, system, options: { table } }: Runner): Conform
 
 /** The same seed gives the same events; in check mode every event is handled twice, on frozen state. */
 function repeatsItself({ run }: Runner): ConformanceResult {
-  const [first, again, checked] = [run({}), run({}), run({ mode: "check" })].map(
-    ({ result }) => result,
-  );
-  const isSame = [again, checked].every((each) => each?.fingerprint === first?.fingerprint);
+  const runs = [run({}), run({}), run({ mode: "check" })];
+  const [first, , checked] = runs.map(({ result }) => result);
+  const isSame =
+    new Set(runs.map(({ fingerprint }) => fingerprint.combined + fingerprint.states)).size === 1;
   const stopped = checked?.properties.find(({ name }) => name === "assertions");
   return {
     name: "gives the same events for the same seed",

@@ -32,6 +32,14 @@ export class Fingerprint {
   }
 }
 
+/** One fingerprint for several, in order. A single fingerprint is returned unchanged. */
+export function combineFingerprints(fingerprints: readonly string[]): string {
+  if (fingerprints.length === 1) return fingerprints[0]!;
+  const print = new Fingerprint();
+  for (const fingerprint of fingerprints) print.addText(fingerprint);
+  return print.hex();
+}
+
 /** Spreads every bit over the whole word (the finaliser of MurmurHash3). */
 function avalanche(word: number): number {
   let mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);

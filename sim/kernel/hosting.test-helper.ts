@@ -70,5 +70,5 @@ export const told = (simulation: Simulation): readonly string[] | undefined =>
 /** The fingerprints of one run in all modes. */
 export const printsOfAllModes = (run: (mode: SimulationOptions["mode"]) => Simulation) =>
   (["fast", "check", { checkFrom: 3, checkUntil: 9 }] as const).map((mode) =>
-    run(mode).fingerprint(),
+    run(mode).fingerprints.states(),
   );

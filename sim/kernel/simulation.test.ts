@@ -81,6 +81,7 @@ test("the same seed gives the same run, fast, checked, in a window, traced or no
   t.is(ran({ mode: "check" }).fingerprint(), print, "checked");
   t.is(ran({ mode: { checkFrom: 300, checkUntil: 900 } }).fingerprint(), print, "in a window");
   t.is(ran({ observers: [{ onStep: () => {} }] }).fingerprint(), print, "observed");
+  t.is(ran({ mode: "check" }).fingerprints.states(), fast.fingerprints.states(), "states");
   t.true(fast.events > 1_500);
 });
 
@@ -88,12 +89,12 @@ test("another seed gives another run", (t) => {
   t.not(ran({ seed: 2 }).fingerprint(), ran({}).fingerprint());
 });
 
-test("the fingerprint covers the states, not only the trace", (t) => {
+test("the hash of the states covers private fields, not only the trace", (t) => {
   const quiet = (kept: number) => sketch({ start: () => ({ kept }) });
   const print = (kept: number): string => {
     const simulation = simulate({ a: quiet(kept) });
     simulation.runUntil(at(ms(1)));
-    return simulation.fingerprint();
+    return simulation.fingerprints.states();
   };
   t.not(print(1), print(2));
   t.is(print(1), print(1));

@@ -1,12 +1,12 @@
 /** Builds a run from plain data: the one door to the kernel. */
 
-import { canonicalText } from "./canonical-text.ts";
 import { Checker, type PatchedEvent } from "./checked.ts";
 import { Delivery } from "./delivery.ts";
 import { Engine } from "./engine.ts";
 import { type CheckWindow, EventDispatcher } from "./event-dispatcher.ts";
 import type { Fault } from "./fault.ts";
 import { FaultDriver } from "./fault-driver.ts";
+import { combineFingerprints } from "./fingerprint.ts";
 import { Hosts } from "./hosts.ts";
 import { Interpreter } from "./interpreter.ts";
 import { Machine } from "./machine.ts";
@@ -20,6 +20,7 @@ import { Recorder } from "./recorder.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import { RoleRegistry } from "./role-registry.ts";
 import { Run } from "./run.ts";
+import { createRunFingerprints, type RunFingerprints } from "./run-fingerprints.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
 import { Starter } from "./starter.ts";
 import type { SimTime } from "./time.ts";
@@ -43,8 +44,9 @@ export interface Simulation {
   readonly marks: ReadonlyMap<string, number>;
   /** What the last checked events changed, oldest first. */
   readonly patches: readonly PatchedEvent[];
-  /** 16 hex digits over all that happened so far and over the states of the roles now. */
+  /** 16 hex digits over all events so far and the data now on disk. Private state does not count. */
   fingerprint(): string;
+  readonly fingerprints: RunFingerprints;
   /**
    * Hands a message to a role now, from outside: the role has it from itself, as its next event. It is lost if
    * the role's machine is down. Throws a RangeError if no role has this address.
@@ -114,6 +116,7 @@ function faceOf(
   registry: RoleRegistry,
   { checker, network }: { readonly checker: Checker; readonly network: Network },
 ): Simulation {
+  const fingerprints = createRunFingerprints(run, registry);
   return {
     tell(to, message) {
       const instance = registry.find(to);
@@ -142,7 +145,8 @@ function faceOf(
     get patches() {
       return checker.patches();
     },
-    fingerprint: () => fingerprintOf(run, registry),
+    fingerprint: () => combineFingerprints([fingerprints.events(), fingerprints.storage()]),
+    fingerprints,
     forgetStates() {
       for (const instance of registry.instances) {
         instance?.stop(run);
@@ -156,15 +160,4 @@ function windowOf(mode: SimulationOptions["mode"]): CheckWindow {
   if (mode === "fast") return { checkFrom: Number.POSITIVE_INFINITY, checkUntil: 0 };
   if (mode === "check") return { checkFrom: 0, checkUntil: Number.POSITIVE_INFINITY };
   return mode;
-}
-
-function fingerprintOf(run: Run, { instances }: RoleRegistry): string {
-  const print = run.recorder.fingerprint.copy();
-  print.add(run.events);
-  for (const instance of instances) {
-    if (instance === undefined) continue;
-    print.addText(instance.address);
-    print.addText(canonicalText(instance.state));
-  }
-  return print.hex();
 }

@@ -74,9 +74,18 @@ test("one large add that is missing is one lost write", (t) => {
   t.deepEqual(lostIn(...adds, "audit get k -> 1 90..91 ok"), [2]);
 });
 
-test("a counter that is also put or lowered is not accused", (t) => {
-  const put = "client-1 put k=0 0..1 ok";
-  t.deepEqual(lostIn(put, "client-1 add 5 to k -> 5 2..3 ok", "audit get k -> 0 90..91 ok"), []);
+test("an addition after a put must be in the final value, unless the two overlap", (t) => {
+  const add = "client-2 add 5 to k -> 5 2..3 ok";
+  t.deepEqual(lostIn("client-1 put k=0 0..1 ok", add, "audit get k -> 0 90..91 ok"), [2]);
+  t.deepEqual(lostIn("client-1 put k=0 0..1 ok", add, "audit get k -> 5 90..91 ok"), []);
+  t.deepEqual(lostIn("client-1 put k=0 0..4 ok", add, "audit get k -> 0 90..91 ok"), []);
+  t.deepEqual(lostIn("client-1 put k=0 0.. info", add, "audit get k -> 0 90..91 ok"), []);
+});
+
+test("a lost subtraction is found", (t) => {
+  const writes = ["client-1 put k=9 0..1 ok", "client-1 add -2 to k -> 7 2..3 ok"];
+  t.deepEqual(lostIn(...writes, "audit get k -> 9 90..91 ok"), [2]);
+  t.deepEqual(lostIn(...writes, "audit get k -> 7 90..91 ok"), []);
 });
 
 test("a write not acknowledged before the audit began need not be in it", (t) => {

@@ -5,6 +5,8 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { anyRegions } from "./any-regions.ts";
 import { partsByItem } from "./by-item.ts";
+import { fitsCounterBounds } from "./counter-bounds.ts";
+import { classifyFinalReads } from "./recovers-after-healing.ts";
 import { singly } from "./singly.ts";
 
 /**
@@ -20,29 +22,38 @@ export const acknowledgedWritesSurvive: HistoryProperty = {
   source: "ATC '22, §5.1 (durability); claims W2, F1",
 
   judge(history) {
-    let [acknowledged, keys] = [0, 0];
+    let [acknowledged, unchecked, keys] = [0, 0, 0];
     for (const part of partsByItem(history)) {
-      const seen = finalReads(part);
-      keys += seen.size;
-      acknowledged += singly(part.operations).filter((operation) =>
-        isAcknowledgedBefore(operation, seen.get(operation.key)),
-      ).length;
-    }
-    if (acknowledged === 0) {
-      return {
-        verdict: "unknown",
-        checked: 0,
-        reason: "no acknowledged write was read at the end",
-      };
+      for (const { finalRead, writes } of itemsReadBack(part)) {
+        const { length } = writes.filter(
+          (write) => write.key === finalRead.key && isAcknowledgedBefore(write, finalRead),
+        );
+        keys += 1;
+        if (canCheck(writes, finalRead)) acknowledged += length;
+        else unchecked += length;
+      }
     }
     const lost = lostInParts(history);
     const first = lost[0];
     if (first === undefined) {
-      return {
-        verdict: "holds",
-        checked: acknowledged,
-        reason: `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost`,
-      };
+      const unread = classifyFinalReads(history).failed.length;
+      if (unread > 0) {
+        const reason = `${counted(unread, "item")} could not be read at the end`;
+        return { verdict: "unknown", checked: acknowledged, reason, isIncomplete: true };
+      }
+      const rest =
+        unchecked === 0
+          ? ""
+          : `; ${counted(unchecked, "write")} to items with several Regions, siblings or non-numeric updates could not be checked`;
+      if (acknowledged === 0) {
+        return {
+          verdict: "unknown",
+          checked: 0,
+          reason: `no acknowledged write was read at the end${rest}`,
+        };
+      }
+      const reason = `${counted(acknowledged, "acknowledged write")} to ${counted(keys, "key")}, none lost${rest}`;
+      return { verdict: "holds", checked: acknowledged, reason };
     }
     return {
       verdict: "broken",
@@ -74,7 +85,20 @@ export function lostInParts(history: History): readonly Lost[] {
 const byInvocation = (one: Lost, two: Lost): number =>
   one.invoked - two.invoked || one.request - two.request;
 
-function lostIn(history: History): ReadonlySet<Operation> {
+const lostIn = (history: History): ReadonlySet<Operation> =>
+  new Set(
+    itemsReadBack(history).flatMap(({ writes, finalRead }) =>
+      canCheck(writes, finalRead) ? lostOf(writes, finalRead) : [],
+    ),
+  );
+
+interface ItemReadBack {
+  readonly finalRead: Operation;
+  /** The writes to the item, in any Region, that started before the final read ended. */
+  readonly writes: readonly Operation[];
+}
+
+function itemsReadBack(history: History): readonly ItemReadBack[] {
   const found = [...finalReads(history).values()];
   const byItem = new Map<string, Operation[]>(
     found.map((finalRead) => [anyRegions(finalRead), []]),
@@ -82,14 +106,23 @@ function lostIn(history: History): ReadonlySet<Operation> {
   for (const operation of singly(history.operations)) {
     if (isWrite(operation)) byItem.get(anyRegions(operation))?.push(operation);
   }
-  const lost = new Set<Operation>();
-  for (const finalRead of found) {
-    // What is asked after the final read's answer has no part in it.
-    const writes = byItem.get(anyRegions(finalRead))?.filter((write) => !isAfter(write, finalRead));
-    for (const write of lostOf(writes ?? [], finalRead)) lost.add(write);
-  }
-  return lost;
+  return found.map((finalRead) => ({
+    finalRead,
+    writes: byItem.get(anyRegions(finalRead))!.filter((write) => !isAfter(write, finalRead)),
+  }));
 }
+
+/**
+ * Updates are checked by their sum, which needs one numeric value. Where several Regions add to an item, one
+ * may overwrite the sum of another; `overwrittenUpdates` counts that.
+ */
+const canCheck = (writes: readonly Operation[], { siblings }: Operation): boolean =>
+  !writes.some(({ kind }) => kind === "update") ||
+  (siblings === undefined &&
+    writes.every(
+      ({ kind, key, argument }) =>
+        key === writes[0]!.key && (kind === "delete" || typeof argument === "number"),
+    ));
 
 /** The first answered final read of each key. */
 export function finalReads({ operations }: History): Map<string, Operation> {
@@ -133,15 +166,11 @@ function latestMaker(writes: readonly Operation[], seen: Value | undefined): num
   return latest;
 }
 
-/**
- * Counters that are only added to: the last adds that make up what the sum lacks. Where several Regions
- * add, one may overwrite another's sum, which is allowed: `overwrittenUpdates` counts that.
- */
+/** A sum does not show which additions it lacks, so the most recent ones are blamed. */
 function lostAdds(writes: readonly Operation[], finalRead: Operation): Operation[] {
-  if (writes.some(({ key }) => key !== writes[0]?.key)) return [];
-  const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);
-  if (!onlyAdds) return [];
   const acknowledged = writes.filter((write) => isAcknowledgedBefore(write, finalRead));
+  const onlyAdds = writes.every(({ kind, argument }) => kind === "update" && Number(argument) > 0);
+  if (!onlyAdds) return fitsCounterBounds(writes, finalRead) ? [] : acknowledged.slice(-1);
   const least = acknowledged.reduce((sum, { argument }) => sum + Number(argument), 0);
   let missing = least - Number(finalRead.result ?? 0);
   let first = acknowledged.length;

@@ -6,7 +6,7 @@ import type { HistoryProperty } from "../property.ts";
 /**
  * What an outage is to whoever asks: from a request's first attempt to its answer, with all retries.
  * Other than a pause in which nobody is answered, it sees one partition of many that is without its
- * leader. Who gave up without an answer has waited until then, and counts as not answered.
+ * leader. A request that finally fails counts as late.
  */
 export const answeredWithin = (limit: Duration): HistoryProperty => ({
   kind: "history",
@@ -27,7 +27,7 @@ export const answeredWithin = (limit: Duration): HistoryProperty => ({
       if (wait.length > limit) late += 1;
     }
     const { first, length } = worst;
-    const longest = `the longest, r${first.request} at ${toSeconds(first.invoked)} s, ${toMs(length)} ms`;
+    const longest = `the longest, r${first.request} at ${toSeconds(first.invoked)} s, ${Number.isFinite(length) ? `${toMs(length)} ms` : "was never served"}`;
     return {
       verdict: late > 0 ? "broken" : "holds",
       checked: waits.length,
@@ -42,15 +42,16 @@ interface Wait {
   readonly length: Duration;
 }
 
-/** By request, from its first attempt: to its answer, or to the end of its last attempt. */
+/** By request, from its first attempt: to its answer. */
 function waitsOf(load: readonly Operation[]): readonly Wait[] {
   const firsts = new Map<number, Operation>();
   const ends = new Map<number, number>();
   for (const operation of load) {
     const name = operation.retryOf ?? operation.request;
     if (!firsts.has(name)) firsts.set(name, operation);
-    const end = operation.completed ?? Number.POSITIVE_INFINITY;
-    ends.set(name, Math.max(ends.get(name) ?? 0, end));
+    // Attempts are in order, so the last one decides. A request that failed quickly was never answered.
+    const isAnswered = operation.outcome === "ok" || operation.error === "condition-failed";
+    ends.set(name, isAnswered ? operation.completed! : Number.POSITIVE_INFINITY);
   }
   return [...firsts].map(([name, first]) => ({
     first,

@@ -22,7 +22,9 @@ client-3 get k 0..2 ok`,
   "a second delete finds nothing, at the position of the first": `
 client-1 put k=1 0..1 ok at 1
 client-1 delete k 2..3 ok at 2
-client-2 delete k 4..5 ok at 2`,
+client-2 delete k 4..5 ok at 2
+client-1 put j=1 6..7 ok at 3
+client-1 get j -> 1 8..9 ok at 3`,
 };
 
 const bad = {

@@ -25,6 +25,13 @@ export const linearizable: HistoryProperty = {
     const parts = partsOf(operations);
     const checked = parts.reduce((sum, { calls }) => sum + calls.length, 0);
     if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to judge was asked" };
+    if (!parts.some(({ calls }) => calls.some(observesState))) {
+      return {
+        verdict: "unknown",
+        checked: 0,
+        reason: "no linearizable read or conditional write completed",
+      };
+    }
     const answer = check(parts, keyValue);
     switch (answer.verdict) {
       case "holds":
@@ -50,6 +57,10 @@ export const linearizable: HistoryProperty = {
     }
   },
 };
+
+/** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */
+const observesState = ({ kind, condition, outcome }: Operation): boolean =>
+  outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
 /** The operations that can be judged, item by item. */
 export function partsOf(operations: readonly Operation[]): Part<Operation>[] {

@@ -28,7 +28,8 @@ export const moneyMovesOnce: HistoryProperty = {
     const opening = openingOf(history);
     const transfers = transfersOf(history);
     const accounts = accountsOf(history, transfers, opening ?? 0).filter(
-      ({ found }) => found !== undefined,
+      // An account that is missing although a transfer changed it counts as empty.
+      ({ found, sure }) => found !== undefined || sure !== opening,
     );
     if (opening === undefined || accounts.length === 0 || transfers.length === 0) {
       return {

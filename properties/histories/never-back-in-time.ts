@@ -61,7 +61,12 @@ function judgeReads(
 ): Finding {
   const { seen, found, unplaced, isCausalKnown } = sessionReads(operations);
   if (!isCausalKnown && guarantees.includes("causal")) {
-    return { verdict: "unknown", checked: 0, reason: "too many clients asked too much to tell" };
+    return {
+      verdict: "unknown",
+      checked: 0,
+      reason: "the history is too large to track causality",
+      isIncomplete: true,
+    };
   }
   const checked = seen[type];
   if (checked === 0 && unplaced === 0) {

@@ -19,6 +19,7 @@ interface Counter {
  */
 export const noLostUpdates: HistoryProperty = {
   kind: "history",
+  needsAudit: true,
   name: "no-lost-updates",
   statement: "Every acknowledged increment of a counter is in it when all is over.",
   source: "claim U2; lost updates, Berenson et al. 1995, P4",

@@ -33,7 +33,8 @@ export function possibleWrites(
   };
 }
 
-const endOf = ({ outcome, completed }: Operation): number =>
+/** The latest time at which an operation can take effect. */
+export const endOf = ({ outcome, completed }: Operation): number =>
   outcome === "ok" && completed !== undefined ? completed : Number.POSITIVE_INFINITY;
 
 /** Whether the write leaves this value, undefined for no item; a sum nobody knows may be any number. */

@@ -5,6 +5,7 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { itemOf, partitionName } from "./possible-writes.ts";
 import { type Collection, faultOf } from "./query-fault.ts";
+import { singly } from "./singly.ts";
 
 /**
  * Strong queries, page by page and item by item: a page need not show one instant, but each item on
@@ -24,7 +25,7 @@ export const queriesAgree: HistoryProperty = {
     if (queries.length === 0) {
       return { verdict: "unknown", checked: 0, reason: "no strong query was answered" };
     }
-    const collections = collectionsOf(operations);
+    const collections = collectionsOf(singly(operations));
     const before = pagesBefore(queries);
     let items = 0;
     for (const query of queries) {

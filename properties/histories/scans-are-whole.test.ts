@@ -92,3 +92,9 @@ test("items of other tables are not missing", (t) => {
   const other = { ...put("z", 0, 1), key: itemName(item), item };
   t.is(judge(...here, other, page("abc", 5)).verdict, "holds");
 });
+
+test("a scan may not show a deleted item or one that was never written", (t) => {
+  const deleted = [put("a", 0, 1), remove("a", 2, 3), page("a", 10)];
+  t.is(scansAreWhole.judge({ operations: deleted }).verdict, "broken");
+  t.is(scansAreWhole.judge({ operations: [put("a", 0, 1), page("ab", 10)] }).verdict, "broken");
+});

@@ -4,6 +4,7 @@ import type { PageItem } from "../../sim/client/operation.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { isPossible, itemOf, possibleWrites, writesByItem } from "./possible-writes.ts";
+import { singly } from "./singly.ts";
 
 /**
  * A scan that came to its end, all its pages together: every item that must have been there all the
@@ -22,8 +23,9 @@ export const scansAreWhole: HistoryProperty = {
     if (scans.length === 0) {
       return { verdict: "unknown", checked: 0, reason: "no strong scan came to its end" };
     }
-    const writes = writesByItem(operations);
-    const items = itemsByTable(operations);
+    const single = singly(operations);
+    const writes = writesByItem(single);
+    const items = itemsByTable(single);
     for (const pages of scans) {
       const what = faultOf(pages, items, writes);
       if (what === undefined) continue;
@@ -83,6 +85,7 @@ function faultOf(
 ): string | undefined {
   const { table } = itemOf(pages[0]!);
   const shown = new Set<string>();
+  const [from, until] = [pages[0]!.invoked, pages.at(-1)!.completed ?? Number.POSITIVE_INFINITY];
   for (const { page, range } of pages) {
     const { limit = Number.POSITIVE_INFINITY } = range!;
     const found = page!.items.length;
@@ -91,9 +94,11 @@ function faultOf(
       const name = nameOf(item, table);
       if (shown.has(name)) return `shows ${name} twice`;
       shown.add(name);
+      if (!isPossible(possibleWrites(writes.get(name) ?? [], from, until), item.value)) {
+        return `shows ${name} as ${item.value}, a value that it did not have during the scan`;
+      }
     }
   }
-  const [from, until] = [pages[0]!.invoked, pages.at(-1)!.completed ?? Number.POSITIVE_INFINITY];
   const missing = (items.get(table ?? "") ?? []).find((item) => {
     const name = itemName(item);
     if (shown.has(name)) return false;

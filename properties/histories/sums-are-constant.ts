@@ -31,15 +31,18 @@ export const sumsAreConstant: HistoryProperty = {
     if (seen.length === 0) {
       return { verdict: "unknown", checked: 0, reason: "nobody looked at all accounts" };
     }
+    const openings = history.operations.filter((each) => isOpening(each) && each.outcome === "ok");
     for (const { operation, balances } of seen) {
       const there = balances.filter((balance) => balance !== undefined);
       const sum = there.reduce((total, balance) => total + balance, 0);
-      if (sum === there.length * opening) continue;
+      // An account that has vanished takes its money with it.
+      const opened = Math.max(there.length, countOpenedBefore(openings, operation));
+      if (sum === opened * opening) continue;
       const at = operation.completed ?? operation.invoked;
       return {
         verdict: "broken",
         checked: seen.length,
-        reason: `the sum of ${counted(there.length, "account")} is ${sum} at ${toSeconds(at)} s, and ${there.length * opening} was paid in`,
+        reason: `the sum of ${counted(there.length, "account")} is ${sum} at ${toSeconds(at)} s, and ${opened * opening} was paid in`,
         at,
         operations: [operation.request],
       };
@@ -57,12 +60,21 @@ const numberOf = (key: string): number | undefined => {
   return digits === undefined ? undefined : Number(digits);
 };
 
+const isOpening = ({ kind, key, condition }: Operation): boolean =>
+  kind === "put" && condition?.kind === "absent" && numberOf(key) !== undefined;
+
+/** A snapshot need not be recent, so only the final reads must find every account. */
+const countOpenedBefore = (
+  openings: readonly Operation[],
+  { phase, invoked }: Operation,
+): number =>
+  phase === "audit"
+    ? new Set(openings.filter(({ completed }) => completed! < invoked).map(({ key }) => key)).size
+    : 0;
+
 /** What every account is opened with: the value of the puts to them that ask for no account. */
 export function openingOf({ operations }: History): number | undefined {
-  const put = operations.find(
-    ({ kind, key, condition }) =>
-      kind === "put" && condition?.kind === "absent" && numberOf(key) !== undefined,
-  );
+  const put = operations.find(isOpening);
   return put === undefined ? undefined : Number(put.argument);
 }
 

@@ -1,4 +1,3 @@
-import { isWrite } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { HistoryProperty } from "../property.ts";
 import { finalReads } from "./acknowledged-writes-survive.ts";
@@ -16,15 +15,13 @@ export const unansweredWritesVanish: HistoryProperty = {
     const seen = finalReads(history);
     const unanswered = history.operations.filter(
       ({ phase, kind, outcome, key }) =>
-        phase === "load" && isWrite({ kind }) && outcome === "info" && seen.has(key),
+        phase === "load" && kind === "put" && outcome === "info" && seen.has(key),
     );
     if (unanswered.length === 0) {
       const reason = "no write without an answer was looked for at the end";
       return { verdict: "unknown", checked: 0, reason };
     }
-    const there = unanswered.filter(
-      ({ kind, key, argument }) => kind === "put" && seen.get(key)?.result === argument,
-    );
+    const there = unanswered.filter(({ key, argument }) => seen.get(key)?.result === argument);
     const checked = unanswered.length;
     const what = counted(checked, "write without an answer", "writes without an answer");
     const [first] = there;

@@ -105,3 +105,14 @@ test("where no server is, nothing is written and no password shown", async (t) =
   }
   t.deepEqual(readdirSync(directory), []);
 });
+
+test("fuzzing through Redis workers gives the same results as locally [needs redis-server]", async (t) => {
+  const server = await startServer(t);
+  const place = desk(t);
+  const stopWorker = workerAt(t, place, server.url);
+  const fuzz = ["fuzz", "cassandra", "--seeds", "1..6", "--quiet"];
+  t.is((await place.type(...fuzz, "--out", "far", "--redis", server.url)).code, 0);
+  await stopWorker();
+  await place.type(...fuzz, "--out", "near", "--jobs", "1");
+  t.is(results(place, "far"), results(place, "near"));
+});

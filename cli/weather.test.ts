@@ -3,7 +3,7 @@ import { desk } from "./commands.test-helper.ts";
 
 const words = ["run", "all-well", "--seed", "7", "--weather", "40", "--pct", "3"];
 
-test("faults drawn from the seed come on top, and invariants alone are judged", async (t) => {
+test("faults drawn from the seed are added, and the history is still checked", async (t) => {
   const made = desk(t);
   const { code, out } = await made.type(...words, "--json", "--no-report");
   t.is(code, 0);
@@ -17,7 +17,7 @@ test("faults drawn from the seed come on top, and invariants alone are judged", 
   const faults = cases[0]!.faults.map(({ name }) => name);
   t.is(faults.filter((name) => name === "priorities").length, 3);
   t.true(faults.length > 3);
-  t.deepEqual([...new Set(cases[0]!.properties.map(({ kind }) => kind))], ["invariant"]);
+  t.true(cases[0]!.properties.some(({ kind }) => kind === "history"));
   t.regex(replay, /--weather 40 --pct 3$/);
 });
 

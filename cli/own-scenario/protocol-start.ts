@@ -18,6 +18,9 @@ import {
 } from "quorate";
 import { crash } from "quorate/sim/faults/crash";
 
+// The network may deliver a request twice. The second copy gets the first response.
+const applyOnce = (state, request) => (state.responses[request.request] ??= answer(state, request));
+
 // A role is what runs on a machine. It is told events, changes its state, and asks for effects: nothing
 // else reaches the network, the disk or a clock. State, messages and records are plain data.
 const store = {
@@ -25,8 +28,8 @@ const store = {
 
   // At the first start and after every crash: the state from what the disk kept.
   start(_self, _setup, disk, _at, _effects) {
-    const state = emptyStore();
-    for (const { request } of disk.records) answer(state, request);
+    const state = { ...emptyStore(), responses: {} };
+    for (const { request } of disk.records) applyOnce(state, request);
     return state;
   },
 
@@ -41,7 +44,7 @@ const store = {
     } else if (event.kind === "persisted") {
       // Only now: a crash could still have taken the write back.
       const { client, request } = event.record;
-      effects.send(client, answer(state, request));
+      effects.send(client, applyOnce(state, request));
     }
   },
 };

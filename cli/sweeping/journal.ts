@@ -76,7 +76,7 @@ interface Read {
 }
 
 function readJournal(path: string, head: string): Read {
-  const texts = textOf(path).split("\n");
+  const texts = readLines(path);
   if (texts.length < 2 || texts[0] !== head) return { before: [], bytes: 0 };
   const before: SeedLine[] = [];
   let bytes = Buffer.byteLength(head) + 1;
@@ -93,11 +93,19 @@ function readJournal(path: string, head: string): Read {
   return { before, bytes };
 }
 
-function textOf(path: string): string {
+/** The journal of a large sweep does not fit into one string. */
+function readLines(path: string): readonly string[] {
   try {
-    return readFileSync(path, "utf8");
+    const bytes = readFileSync(path);
+    const lines: string[] = [];
+    let start = 0;
+    for (let end = bytes.indexOf("\n"); end !== -1; end = bytes.indexOf("\n", start)) {
+      lines.push(bytes.toString("utf8", start, end));
+      start = end + 1;
+    }
+    return [...lines, bytes.toString("utf8", start)];
   } catch (error) {
-    if (error instanceof Error && "code" in error && error.code === "ENOENT") return "";
+    if (error instanceof Error && "code" in error && error.code === "ENOENT") return [];
     throw error;
   }
 }

@@ -4,6 +4,7 @@
  * however many workers it ran, and in whatever parts.
  */
 
+import { linesIn } from "../../sim/parts/lines.ts";
 import {
   count,
   isObject,
@@ -13,7 +14,7 @@ import {
   partsOf,
   text,
 } from "../reading/stored-parts.ts";
-import { readText } from "../reading/text-file.ts";
+import { textPieces } from "../reading/text-file.ts";
 import { runOptionParts } from "../run-file.ts";
 import { systemReason, UsageError } from "../usage-error.ts";
 import { readVersion } from "../version.ts";
@@ -72,7 +73,7 @@ function compare<T extends string | number>(one: T, other: T): number {
 
 /** @throws UsageError for a file that is no sweep's, or is damaged */
 export function readResults(path: string, name: string): Results {
-  const [first = "", ...rest] = textOf(path, name).split("\n");
+  const [first = "", ...rest] = readLines(path, name);
   const head = parseHead(first, name);
   // Behind the last line's end there is nothing; editors take that end away, or add empty lines.
   const lines = rest.flatMap((text, index) =>
@@ -81,9 +82,10 @@ export function readResults(path: string, name: string): Results {
   return { head, lines };
 }
 
-function textOf(path: string, name: string): string {
+/** The results of a large sweep do not fit into one string. */
+function readLines(path: string, name: string): readonly string[] {
   try {
-    return readText(path);
+    return [...linesIn(textPieces(path))].flat();
   } catch (error) {
     throw new UsageError(
       `cannot read ${name}: ${systemReason(error)}; expected the results.jsonl of a sweep`,

@@ -4,7 +4,7 @@ import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { endOf, type FaultSpec, healedAt } from "../../sim/faults/schedule.ts";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
 import { streamsOf } from "../../sim/kernel/random.ts";
-import { ms, seconds } from "../../sim/kernel/time.ts";
+import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import {
   destroys,
   lastCopyAtRisk,
@@ -167,7 +167,7 @@ test("an intensity of nothing is refused", (t) => {
     instanceOf: RangeError,
     message: "The intensity of a schedule is 0; expected 0.01 to 100.",
   });
-  t.deepEqual(drawn(1, { intensity: 0.01 }), []);
+  t.true(drawn(1, { intensity: 0.01 }).length > 0);
 });
 
 test("only the kinds asked for are drawn, and only where there is something to hurt", (t) => {
@@ -208,4 +208,35 @@ test("disks are hurt where a system says that it keeps data, and a sole copy is 
   t.true(hurt("wipe", machines));
   t.true(hurt("slow-disk", machines.slice(1)));
   t.false(hurt("wipe", machines.slice(1)));
+});
+
+test("a run of any length gets a fault, and all its faults heal before the end", (t) => {
+  for (const duration of [ms(100), seconds(1), seconds(5), seconds(10)]) {
+    for (const dense of [false, true]) {
+      for (const schedule of many(25, { duration, dense })) {
+        t.true(schedule.length > 0);
+        t.true(healedAt(schedule) <= 0.75 * duration);
+        t.deepEqual(readSchedule(schedule), schedule);
+      }
+    }
+  }
+});
+
+test("partitions last long enough for a slow failover, and are short for a fast one", (t) => {
+  const lengths = (failover: Duration) =>
+    many(40, { kinds: ["cut"], timing: { failover } })
+      .flat()
+      .map((spec) => endOf(spec) - spec.from);
+  t.true(lengths(seconds(12)).filter((length) => length > seconds(12)).length > 20);
+  t.true(Math.max(...lengths(ms(100))) <= ms(500));
+});
+
+test("no disk is wiped around a planned outage of another replica", (t) => {
+  const planned: FaultSpec[] = [
+    { kind: "crash", machine: storage[0]!, from: seconds(1), until: seconds(55) },
+  ];
+  const wiped = many(20, { kinds: ["wipe"], planned })
+    .flat()
+    .map((spec) => "machine" in spec && spec.machine);
+  t.deepEqual([...new Set(wiped)], [storage[0]]);
 });

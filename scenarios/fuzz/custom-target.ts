@@ -5,7 +5,7 @@ import { acknowledgedWritesSurvive } from "../../properties/histories/acknowledg
 import { linearizable } from "../../properties/histories/linearizable.ts";
 import { recoversAfterHealing } from "../../properties/histories/recovers-after-healing.ts";
 import { checksOf, systemTiming } from "../../properties/system-checks.ts";
-import { poisson } from "../../sim/client/arrivals.ts";
+import { type OpenArrivals, poisson } from "../../sim/client/arrivals.ts";
 import { uniformKeys } from "../../sim/client/keys.ts";
 import { mixOf } from "../../sim/client/mix.ts";
 import { isRecorded, openLoop, type Workload } from "../../sim/client/workload.ts";
@@ -48,15 +48,15 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
     const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
     const duration = (systemTiming(system).failover * wholeFrom(random, 2, 8)) as Duration;
     const workloads = tenants.length + (workload === undefined ? 0 : 1);
-    const perSecond = pick(random, [100, 200, 400]) / workloads / toSeconds(duration);
+    const arrivals = drawArrivals(pick(random, [100, 200, 400]) / workloads, duration, random);
     return {
       system,
       expect: withDefaultChecks(chosen),
       topology: { ...topology, ...drawNetwork(random) },
-      ...(workload && { workload: concentrate(workload, perSecond, random) }),
+      ...(workload && { workload: concentrate(workload, arrivals, random) }),
       tenants: tenants.map(({ from: _from, until: _until, rates: _rates, ...tenant }) => ({
         ...tenant,
-        workload: concentrate(tenant.workload, perSecond, random),
+        workload: concentrate(tenant.workload, arrivals, random),
       })),
       client: { ...client, ...chosen.client },
       swarm: { ...swarm, intensity: 1 },
@@ -92,8 +92,24 @@ function withDefaultChecks({
   ];
 }
 
+const bursts = 20;
+
+/** Most runs send their requests in short bursts. Evenly spread requests would rarely overlap. */
+function drawArrivals(requests: number, duration: Duration, random: RandomStream): OpenArrivals {
+  const compression = pick(random, [1, 10, 50, 200]);
+  const perSecond = (compression * requests) / toSeconds(duration);
+  if (compression === 1) return poisson({ perSecond });
+  const period = Math.floor(duration / bursts);
+  const length = Math.ceil(period / compression);
+  const rates = Array.from({ length: bursts }, (_, index) => [
+    { from: (index * period) as Duration, perSecond },
+    { from: (index * period + length) as Duration, perSecond: 0 },
+  ]);
+  return poisson({ perSecond, rates: rates.flat() });
+}
+
 /** Directs the same request types at a few keys, in new proportions. */
-function concentrate(workload: Workload, perSecond: number, random: RandomStream): Workload {
+function concentrate(workload: Workload, arrivals: OpenArrivals, random: RandomStream): Workload {
   if (isRecorded(workload)) return workload;
   const weights = Object.entries(workload.mix).map(([kind, weight]) => [
     kind,
@@ -103,7 +119,7 @@ function concentrate(workload: Workload, perSecond: number, random: RandomStream
   const needsOwnKeys = workload.transactions !== undefined || workload.batch !== undefined;
   return {
     ...workload,
-    arrivals: poisson({ perSecond }),
+    arrivals,
     mix: mixOf(Object.fromEntries(weights)),
     // A lost write to a busy key is soon overwritten, so some runs spread out.
     keys: needsOwnKeys

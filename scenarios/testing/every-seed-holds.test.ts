@@ -74,8 +74,8 @@ test("no seed at all is refused", (t) => {
   });
 });
 
-test("under random faults invariants alone are judged", (t) => {
+test("under random faults the history is still checked", (t) => {
   const [result] = everySeedHolds(brief, { seeds: 1, weather: 5 });
-  t.true(result!.cases[0]!.properties.every(({ kind }) => kind === "invariant"));
+  t.true(result!.cases[0]!.properties.some(({ kind }) => kind === "history"));
   t.true(ms(1) < result!.virtualTime);
 });

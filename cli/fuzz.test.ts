@@ -1,0 +1,70 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { consumer } from "../scenarios/testing/consumer.test-helper.ts";
+import { desk } from "./commands.test-helper.ts";
+import { protocolStart } from "./own-scenario/protocol-start.ts";
+
+const starter = protocolStart("store");
+
+function project(t: ExecutionContext, code: string) {
+  const { directory } = consumer(t);
+  writeFileSync(join(directory, "store.mjs"), code);
+  return desk(t).with({ directory });
+}
+
+const fuzzStore = ["fuzz", "./store.mjs", "--jobs", "1"];
+
+test("a correct protocol passes, and the output states the evidence", async (t) => {
+  const { type, directory } = project(t, starter);
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..12", "--out", "out");
+  t.is(code, 0, out);
+  t.regex(out, /faults +\d+ injected, in 12 of 12 runs/);
+  t.regex(out, /checked +acknowledged-writes-survive, linearizable/);
+  t.regex(readFileSync(join(directory, "out/sweep.html"), "utf8"), /injected, in 12 of 12 runs/);
+});
+
+test("a timed search stops at the first failure, which can be rerun and replayed", async (t) => {
+  const { type } = project(t, starter.replace("of disk.records", "of []"));
+  const { code, out } = await type(...fuzzStore, "--time", "20s", "--json");
+  t.is(code, 1);
+  const { runs, planned, broken, groups, shrunk } = JSON.parse(out);
+  t.deepEqual([broken, planned], [1, runs]);
+  t.is((await type(...groups[0].shortest.replay.split(" ").slice(2), "--no-report")).code, 1);
+  t.is((await type("replay", shrunk[0])).code, 0);
+});
+
+test("a protocol that never acknowledges a write does not pass", async (t) => {
+  const { type } = project(
+    t,
+    starter.replace("if (isWrite) effects.persist(", "if (isWrite) void ("),
+  );
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..2", "--quiet");
+  t.is(code, 2);
+  t.regex(out, /no write was acknowledged in 2 runs/);
+});
+
+test("a file may export just the protocol", async (t) => {
+  const { type } = project(t, starter.slice(0, starter.indexOf("export default")));
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..2");
+  t.is(code, 0);
+  t.regex(out, /linearizable/);
+});
+
+test("bad input is rejected with its cause", async (t) => {
+  const cases: readonly (readonly [string, RegExp])[] = [
+    ["fuzz casandra", /did you mean cassandra\?/],
+    ["fuzz dynamo --time soon", /--time is "soon"/],
+    ["fuzz dynamo --shard 1/2", /expected --seeds/],
+    ["fuzz dynamo --bug nothing", /nothing/],
+    ["fuzz dynamo --set nothing=1", /unknown setting "nothing"/],
+    ["sweep cassandra", /quorate fuzz cassandra/],
+    ["sweep fuzz:dynamo --guided", /draws a new one for each seed/],
+    ["run fuzz:dynamo --for 1s", /draws its own machines/],
+  ];
+  for (const [line, message] of cases) {
+    const { code, err } = await desk(t).type(...line.split(" "));
+    t.is(code, 254, line);
+    t.regex(err, message);
+  }
+});

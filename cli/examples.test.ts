@@ -41,6 +41,7 @@ for (const page of [
   "comparison",
   "films",
   "sweeps",
+  "shrinking",
   "histories",
   "mistakes",
 ]) {

@@ -9,8 +9,8 @@ test("a failing seed becomes a file that reproduces it, with each operation in w
   const { type, directory } = desk(t);
   const { code, out } = await type(...wrong, "--out", "least.json");
   t.is(code, 1);
-  t.regex(out, /^\d operations?, 0 faults and .* are left of /);
-  t.regex(out, /\n {2}[\d.]+ ms client-[abc]-1 put key-\d\n/);
+  t.regex(out, /^Shrunk to \d requests? and 0 faults in .* \(from /);
+  t.regex(out, /\n {2}[\d.]+ ms client-[abc]-1 put key-\d \(r\d+\)\n/);
   t.regex(
     out,
     /\nreplay: npx quorate replay least\.json\nverdict: broken — acknowledged-is-durable/,
@@ -36,7 +36,7 @@ test("a shrunk scenario whose cause is taken away does not break any more", asyn
   mend((file) => ({ ...file, changes: {} }));
   const { code, out } = await type("replay", "least.json", "--quiet");
   t.is(code, 1);
-  t.is(out, "not reproduced — acknowledged-is-durable does not break any more.\n");
+  t.is(out, "not reproduced — acknowledged-is-durable no longer fails.\n");
   mend((file) => ({ ...file, faults: [{ says: "", fault: { kind: "crush" } }] }));
   const damaged = await type("replay", "least.json");
   t.is(damaged.code, 254);
@@ -47,10 +47,10 @@ test("what cannot be shrunk gives way to what can, and is named if it was asked 
   const { type } = desk(t);
   const { code, out } = await type("shrink", "two-breaks", "--seed", "1");
   t.is(code, 1);
-  t.regex(out, /\nverdict: broken — always-broken breaks: as always\.\n$/);
+  t.regex(out, /\nverdict: broken — always-broken fails: as always\.\n$/);
   const alone = await type("shrink", "two-breaks", "--seed", "1", "--property", "alone");
   t.is(alone.code, 2);
-  t.regex(alone.out, /^verdict: unknown — alone does not break once requests are written down/);
+  t.regex(alone.out, /^verdict: unknown — cannot shrink alone: a numeric expectation needs/);
 });
 
 test("a seed on which nothing breaks has nothing to shrink", async (t) => {
@@ -85,4 +85,39 @@ test("a run that is cut short is replayed as it was", async (t) => {
   const { code, out } = await type("replay", "short", "--quiet");
   t.is(code, 0);
   t.true(out.startsWith("identical — "));
+});
+
+test("pinned draws of an edited file take effect, and mistakes in them are reported", async (t) => {
+  const { type, directory } = desk(t);
+  const file = JSON.parse((await type(...wrong, "--json")).out);
+  const replay = (change: object) => {
+    writeFileSync(join(directory, "edited.json"), JSON.stringify({ ...file, ...change }));
+    return type("replay", "edited.json", "--json");
+  };
+  const [put] = file.operations;
+  const pin = {
+    request: put.ids[0],
+    kind: "message",
+    subject: `put from client to router-${put.zone}`,
+    index: 0,
+    value: 7_000,
+  };
+  t.like(JSON.parse((await replay({ pinnedDraws: [pin] })).out), {
+    reproduced: true,
+    identical: false,
+  });
+  for (const [change, message] of [
+    [{ pinnedDraws: [{ ...pin, kind: "mesage" }] }, /"pinnedDraws\[0\].kind" is "mesage".*message/],
+    [{ pinnedDraws: [{ ...pin, value: -1 }] }, /value" should be a whole number/],
+    [{ pinnedDraws: [{ ...pin, window: 0 }] }, /either "request" or "window"/],
+    [{ operations: [put, put] }, /request ID \d+ is used twice/],
+    [{ drawSeed: undefined }, /require a "drawSeed"/],
+  ] as const) {
+    const { code, err } = await replay(change);
+    t.is(code, 254);
+    t.regex(err, message);
+  }
+  const { code, out } = await replay({ breaks: { property: "assertions", reason: "" } });
+  t.is(code, 1, "a fixed assertion has no row in the result, but is a valid check");
+  t.regex(out, /assertions no longer fails/);
 });

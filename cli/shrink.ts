@@ -41,22 +41,25 @@ interface Flags extends SharedFlags {
 export const shrinkCommand: CommandFile = (io, done) =>
   withLoadFlags(
     command(io, "shrink", "reduce a failing run to the fewest requests and faults that still fail")
-      .argument("<scenario>", "its name, as `quorate list` shows it")
+      .argument("<scenario>", "a name from `quorate list`, fuzz:<system>, or a scenario file")
       .option("--seed <n>", "the seed that fails: decimal, 0x… or a commit hash")
-      .option("--bug <name>", "switch an injected bug on, as with --set bug=<name>")
+      .option("--bug <name>", "inject a bug; the same as --set bug=<name>")
       .addOption(sdkOption())
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--faults <which>", "random, random:3 or a file, as in the run that failed")
       .option("--weather <x>", "the same as --faults random:<x>")
-      .option("--pct <n>", "the orders drawn from the seed, as in the run that failed")
-      .option("--for <length>", "the load cut to this virtual length, as in the run that failed")
-      .option("--main-only", "control runs left out, as in the run that failed")
+      .option("--pct <n>", "the depth of random server priorities, as in the run that failed")
+      .option(
+        "--for <length>",
+        "limit the workload to this simulated time, as in the run that failed",
+      )
+      .option("--main-only", "skip control runs, as in the run that failed")
       .option("--case <name>", "the case that fails; default: the first that can be shrunk")
       .option("--property <name>", "the check that fails; default: the first that can be shrunk")
-      .option("--out <file>", "write it there; default store/shrunk/<scenario>-<seed>-….json")
-      .option("--json", "the scenario on standard output, as the file has it, and nothing else")
-      .option("--quiet", "the verdict alone")
-      .option("--no-color", "no colours, as with NO_COLOR in the environment"),
+      .option("--out <file>", "the output file; default: store/shrunk/<scenario>-<seed>-….json")
+      .option("--json", "print only the shrunk run, as JSON")
+      .option("--quiet", "print only the replay command and the verdict")
+      .option("--no-color", "disable colors, like NO_COLOR"),
   )
     .addHelpText(
       "after",
@@ -64,7 +67,7 @@ export const shrinkCommand: CommandFile = (io, done) =>
         {
           type: "npx quorate shrink leader-crash --seed 1 --bug ack-before-quorum --for 1s --out least.json",
           get: [
-            "2 operations, 0 faults and …",
+            "Shrunk to 1 request and 0 faults in …",
             "…",
             "replay: npx quorate replay least.json",
             "verdict: broken — …",
@@ -102,9 +105,7 @@ async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode
   );
   if (file === undefined) {
     const names = [...new Set(failures.map(({ property }) => property))];
-    const none =
-      names.length === 1 ? `${names[0]} does not break` : `none of ${names.join(", ")} breaks`;
-    const reason = `${none} once requests are written down one by one.`;
+    const reason = `cannot shrink ${names.join(", ")}: a numeric expectation needs the whole workload, and any other check must still fail with a fixed list of requests.`;
     io.out.write(`verdict: ${paint.verdict.unknown(paint.bold("unknown"))} — ${reason}\n`);
     return exitCode.unknown;
   }
@@ -114,10 +115,7 @@ async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode
   return exitCode.broken;
 }
 
-/**
- * What broke, of what was asked for, in the order in which it broke; what only the log shows comes
- * behind what clients saw.
- */
+/** The selected failures, nearest to the cause first. A failure that only the log shows comes last. */
 const failuresAsked = (
   { broken }: SeedLine,
   { case: inCase, property }: Flags,
@@ -125,7 +123,7 @@ const failuresAsked = (
   broken
     .filter((failure) => inCase === undefined || failure.case.endsWith(inCase))
     .filter((failure) => property === undefined || failure.property === property)
-    .sort((one, other) => isHidden(one) - isHidden(other) || one.at - other.at);
+    .sort((one, other) => isHidden(one) - isHidden(other));
 
 const isHidden = ({ property }: Failure): number => Number(property === linearizableInTheLog.name);
 
@@ -148,7 +146,9 @@ function nothing(io: Io, { broken, verdict }: SeedLine, flags: Flags, paint: Pai
   if (broken.length > 0) {
     const there = broken.map((failure) => `${failure.property} (${failure.case})`).join(", ");
     const asked = flags.property ?? flags.case;
-    throw new UsageError(`nothing called "${asked}" breaks on this seed: expected one of ${there}`);
+    throw new UsageError(
+      `no failure on this seed matches "${asked}"; the failing checks are ${there}`,
+    );
   }
   const word = paint.verdict[verdict](paint.bold(verdict));
   io.out.write(`verdict: ${word} — no check fails on this seed: there is nothing to shrink.\n`);
@@ -157,7 +157,7 @@ function nothing(io: Io, { broken, verdict }: SeedLine, flags: Flags, paint: Pai
 
 function inWords(io: Io, file: ScenarioFile, path: string, flags: Flags, paint: Paint): string {
   const replay = `replay: npx quorate replay ${printable(quoted(shown(io, path)))}\n`;
-  const reason = `${file.breaks.property} breaks: ${file.breaks.reason}.`;
+  const reason = `${file.breaks.property} fails: ${file.breaks.reason}.`;
   const last = `verdict: ${paint.verdict.broken(paint.bold("broken"))} — ${printable(reason)}\n`;
   return `${flags.quiet ? "" : shrunkText(file)}${replay}${last}`;
 }

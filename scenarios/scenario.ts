@@ -8,6 +8,7 @@ import type { ClientSettings } from "../sim/client/settings.ts";
 import type { Workload } from "../sim/client/workload.ts";
 import type { FaultSpec } from "../sim/faults/schedule.ts";
 import type { Distribution } from "../sim/kernel/distribution.ts";
+import type { DrawSource } from "../sim/kernel/draw-source.ts";
 import type { System, Zone } from "../sim/kernel/system.ts";
 import { type Duration, seconds } from "../sim/kernel/time.ts";
 import type { DescribedTable } from "./described/table.ts";
@@ -109,6 +110,8 @@ export interface Scenario {
   readonly settle?: Duration;
   /** The time allowed for the final reads. Default 5 s. */
   readonly finalReads?: Duration;
+  /** Set in shrunk scenarios: creates the source of the run's random values. */
+  readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };
   readonly cases: readonly Case[];
   /**

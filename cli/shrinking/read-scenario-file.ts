@@ -16,7 +16,7 @@ import {
 import { givenTable } from "../reading/tables/stored-table.ts";
 import { UsageError } from "../usage-error.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";
-import { operation, tenant, zone } from "./script-parts.ts";
+import { operation, pinnedDraw, tenant, zone } from "./script-parts.ts";
 
 type Part = Readonly<Record<string, unknown>>;
 
@@ -38,7 +38,11 @@ const parts = objectOf({
   length: v.pipe(count, v.maxValue(longest, `at most 31 days (${longest})`)),
   settle: v.pipe(count, v.maxValue(longest, `at most 31 days (${longest})`)),
   operations: listOf(operation),
-  faults: listOf(v.custom<Part>(isObject, "an object with a fault")),
+  faults: listOf(
+    v.pipe(v.custom<Part>(isObject, "an object with a fault"), objectOf({ id: v.optional(count) })),
+  ),
+  drawSeed: v.exactOptional(count),
+  pinnedDraws: v.exactOptional(listOf(pinnedDraw)),
 });
 
 /** Whether a text is such a file: `replay` takes those of runs too. */
@@ -56,7 +60,8 @@ export function parseScenarioFile(content: string, name: string): ScenarioFile {
   // JSON has no undefined: a call without a condition lacks the part.
   const file = { ...read, faults: faultsIn(read.faults, name) } as unknown as ScenarioFile;
   refuseOthers(file, name);
-  // Somebody may have moved one.
+  validateDraws(file, name);
+  // An edited file may list requests out of order.
   const operations = [...file.operations].sort((one, other) => one.at - other.at);
   return { ...file, operations };
 }
@@ -68,6 +73,7 @@ function faultsIn(lines: readonly Part[], name: string): FaultLine[] {
     return faults.map((fault, index) => ({
       says: describeFault(fault),
       necessary: lines[index]?.necessary === true,
+      ...(lines[index]?.id !== undefined && { id: Number(lines[index].id) }),
       fault,
     }));
   } catch (error) {
@@ -94,5 +100,28 @@ function refuseOthers(file: ScenarioFile, name: string): void {
         `${where}.at" is ${operation.at}: expected a time before the load ends, at ${length}`,
       );
     }
+  }
+}
+
+/** A line that was copied with its ID would make two requests, or two faults, look like one. */
+function validateDraws(
+  { operations, faults, drawSeed, pinnedDraws = [] }: ScenarioFile,
+  name: string,
+): void {
+  const lists = {
+    request: operations.flatMap(({ ids = [] }) => ids),
+    fault: faults.flatMap(({ id = [] }) => id),
+  };
+  if (drawSeed === undefined && pinnedDraws.length + lists.request.length > 0) {
+    throw new UsageError(`${name} is damaged: "pinnedDraws" and "ids" require a "drawSeed"`);
+  }
+  for (const [owner, ids] of Object.entries(lists)) {
+    const repeated = ids
+      .sort((one, other) => one - other)
+      .find((id, index) => id === ids[index + 1]);
+    if (repeated === undefined) continue;
+    throw new UsageError(
+      `${name} is damaged: ${owner} ID ${repeated} is used twice; a new ${owner} needs no ID`,
+    );
   }
 }

@@ -1,3 +1,5 @@
+import type { CaseResult } from "../../properties/result.ts";
+import { checksOf } from "../../properties/system-checks.ts";
 import { runScenario } from "../../scenarios/run.ts";
 import { prepare } from "../../scenarios/runner/prepare.ts";
 import type { Case, Scenario } from "../../scenarios/scenario.ts";
@@ -41,7 +43,7 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
   const chosen = caseNamed(scenario, file);
   const output = runAgain(scenario, chosen, file);
   const result = output.recording.result.cases[0]!;
-  const checks = result.properties.map((each) => each.name);
+  const checks = listChecks(chosen, result);
   if (!checks.includes(property)) {
     const hint = didYouMean(property, checks);
     throw new UsageError(`${scenario.name} has no check "${property}"${hint}`);
@@ -52,7 +54,7 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
   const identical = found !== undefined && isSame;
   const sentence =
     found === undefined
-      ? `${property} does not break any more.`
+      ? describePass(property, result)
       : `${property} breaks again, ${phrase}: ${found.reason}.`;
   return {
     reproduced: found !== undefined,
@@ -66,6 +68,29 @@ export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioRepla
     recorded,
     now,
   };
+}
+
+/** A result omits checks that had nothing to check, which is common once the bug is fixed. */
+function listChecks({ system }: Case, { properties, evidence }: CaseResult): string[] {
+  const { invariants, guarantees = [] } = checksOf(system);
+  const checks = [
+    ...properties,
+    ...(evidence?.skipped ?? []),
+    ...invariants,
+    ...guarantees.map(({ property }) => property),
+  ];
+  return [...new Set(checks.map(({ name }) => name)), "assertions"];
+}
+
+/** A check that did not run has not passed. */
+function describePass(property: string, { properties, evidence }: CaseResult): string {
+  const unchecked = [
+    ...properties.filter(({ verdict }) => verdict === "unknown"),
+    ...(evidence?.skipped ?? []),
+  ].find(({ name }) => name === property);
+  return unchecked === undefined
+    ? `${property} no longer fails.`
+    : `${property} could not be checked: ${unchecked.reason}.`;
 }
 
 function runAgain(scenario: Scenario, chosen: Case, file: ScenarioFile) {

@@ -5,8 +5,10 @@
 
 import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import type { Draw } from "../../scenarios/shrinking/draw.ts";
 import { operationText } from "../../scenarios/shrinking/operation-text.ts";
 import type { Script, ScriptOperation } from "../../scenarios/shrinking/script.ts";
+import { describeDraw } from "../../scenarios/shrinking/script-text.ts";
 import type { Shrunk, Size } from "../../scenarios/shrinking/shrink.ts";
 import { describeFault } from "../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
@@ -50,12 +52,19 @@ export interface ScenarioFile {
   readonly tenants: Script["tenants"];
   readonly length: number;
   readonly settle: number;
+  /** Shrinking ran out of budget. */
+  readonly isUnfinished?: true;
+  /** The seed of all draws that are not pinned. Absent: the run uses sequential random streams. */
+  readonly drawSeed?: number;
+  readonly pinnedDraws?: readonly (Draw & { readonly says?: string })[];
 }
 
 export interface FaultLine {
   readonly says: string;
   /** Without it the check holds; false: the budget did not last to see. */
   readonly necessary: boolean;
+  /** Pinned draws refer to the fault by this ID. */
+  readonly id?: number;
   readonly fault: FaultSpec;
 }
 
@@ -73,7 +82,7 @@ export function scenarioFile(
   shrunk: Shrunk,
 ): ScenarioFile {
   const { script, found, result, before, isMinimal } = shrunk;
-  const { zones, tenants, length, settle } = script;
+  const { zones, tenants, length, settle, draws } = script;
   return {
     tool: "quorate",
     is: "scenario",
@@ -92,26 +101,41 @@ export function scenarioFile(
       says: operationText(operation),
       ...operation,
     })),
-    faults: script.faults.map((fault) => ({
+    faults: script.faults.map(({ id, ...fault }) => ({
       says: describeFault(fault),
       necessary: isMinimal,
+      ...(id !== undefined && { id }),
       fault,
     })),
     zones,
     tenants,
     length,
     settle,
+    ...(!isMinimal && { isUnfinished: true }),
+    ...(draws && {
+      drawSeed: draws.seed,
+      pinnedDraws: draws.pinned.map((draw) => ({
+        says: describeDraw(draw, script.faults),
+        ...draw,
+      })),
+    }),
   };
 }
 
 /** One operation and one fault a line: a diff of two files says something. */
-export function formatScenarioFile({ operations, faults, ...rest }: ScenarioFile): string {
+export function formatScenarioFile({
+  operations,
+  faults,
+  pinnedDraws,
+  ...rest
+}: ScenarioFile): string {
   const lines = (things: readonly unknown[]): string =>
     things.length === 0
       ? "[]"
       : `[\n${things.map((each) => `    ${JSON.stringify(each)}`).join(",\n")}\n  ]`;
   const head = JSON.stringify(rest, undefined, 2).replace(/\n\}$/, "");
-  return `${head},\n  "operations": ${lines(operations)},\n  "faults": ${lines(faults)}\n}\n`;
+  const pins = pinnedDraws === undefined ? "" : `,\n  "pinnedDraws": ${lines(pinnedDraws)}`;
+  return `${head},\n  "operations": ${lines(operations)},\n  "faults": ${lines(faults)}${pins}\n}\n`;
 }
 
 /** "minority-cut-3-dynamodb-leader-in-the-majority-acknowledged-is-durable.json" */
@@ -144,11 +168,14 @@ export const scriptOf = ({
   faults,
   length,
   settle,
+  drawSeed,
+  pinnedDraws = [],
 }: ScenarioFile): Script => ({
   zones,
   tenants,
   operations: operations.map(({ says: _, ...operation }) => operation),
-  faults: faults.map(({ fault }) => fault),
+  faults: faults.map(({ id, fault }) => (id === undefined ? fault : { ...fault, id })),
   length: length as Duration,
   settle: settle as Duration,
+  ...(drawSeed !== undefined && { draws: { seed: drawSeed, pinned: pinnedDraws } }),
 });

@@ -1,6 +1,7 @@
 /** What operations and places of a shrunk scenario look like in its file. */
 
 import * as v from "valibot";
+import { drawKinds, windowLength } from "../../scenarios/shrinking/draw.ts";
 import {
   count,
   flag,
@@ -144,7 +145,23 @@ export const operation = objectOf({
   seat: wholeFrom(1),
   at: count,
   call,
+  ids: v.optional(listOf(count)),
 });
+
+export const pinnedDraw = v.pipe(
+  objectOf({
+    request: v.optional(count),
+    window: v.optional(v.pipe(count, v.multipleOf(windowLength, `a multiple of ${windowLength}`))),
+    kind: oneOfThese(drawKinds),
+    subject: text,
+    index: count,
+    value: count,
+  }),
+  v.check(
+    (draw) => (draw.request === undefined) !== (draw.window === undefined),
+    'a draw with either "request" or "window"',
+  ),
+);
 
 /** More machines or clients than this are a slip of the keyboard, and would take all memory. */
 const most = 100_000;

@@ -1,14 +1,13 @@
-import { countOf, lengthText } from "../../properties/number-text.ts";
 import { underFaults } from "../../scenarios/guided-search/guide.ts";
 import { resolveScenario, type Scenario } from "../../scenarios/scenario.ts";
-import { operationText } from "../../scenarios/shrinking/operation-text.ts";
+import { describeScript } from "../../scenarios/shrinking/script-text.ts";
 import { type Shrunk, shrink } from "../../scenarios/shrinking/shrink.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { printable } from "../printable.ts";
 import { scenarioAsked } from "../scenario-asked.ts";
 import type { SharedOptions } from "../sweeping/plan.ts";
 import { caseNamed } from "./replay-scenario.ts";
-import { type ScenarioFile, scenarioFile } from "./scenario-file.ts";
+import { type ScenarioFile, scenarioFile, scriptOf } from "./scenario-file.ts";
 
 /** A check that broke, and where. */
 export interface Breakage {
@@ -43,21 +42,14 @@ export function shrinkFailure(
   return shrunk && scenarioFile({ ...options, scenario: scenario.name, seed }, shrunk);
 }
 
-/** The whole of it, a line for each operation and fault. */
-export function shrunkText({
-  operations,
-  faults,
-  breaks,
-  shrunkFrom,
-  ...file
-}: ScenarioFile): string {
-  const { operations: ops, faults: all, length } = shrunkFrom;
-  const from = `${countOf(ops, "operation")}, ${countOf(all, "fault")} and ${lengthText(length)}`;
+export function shrunkText(file: ScenarioFile): string {
+  const { faults, breaks, shrunkFrom } = file;
   const lines = [
-    `${countOf(operations.length, "operation")}, ${countOf(faults.length, "fault")} and ${lengthText(file.length)} are left of ${from}:`,
-    ...operations.map((operation) => `  ${operationText(operation)}`),
-    ...faults.map(({ says, necessary }) => `  ${says}${necessary ? " (necessary)" : ""}`),
-    `  ${breaks.property} breaks: ${breaks.reason}`,
+    ...describeScript(scriptOf(file), shrunkFrom, (index) => faults[index]!.necessary),
+    `  ${breaks.property} fails: ${breaks.reason}`,
+    ...(file.isUnfinished
+      ? ["Shrinking reached its event limit, so a smaller run may exist."]
+      : []),
   ];
   return lines.map((line) => `${printable(line)}\n`).join("");
 }

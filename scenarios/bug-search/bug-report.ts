@@ -88,7 +88,7 @@ export function reportOn(bug: InjectedBug, options: SearchOptions): BugReport {
     everyOrder: group === undefined ? null : inEveryOrder(group, bug.name),
     alsoBroken: found.broken.filter((name) => name !== caughtBy),
     falseAlarms: runReproduction(sound, caughtBy, found.found?.seed ?? 1).broken,
-    shrunk: shrunkOf(wrong, caughtBy, found.found, options.shrinkBudget),
+    shrunk: shrunkOf(wrong, sound, caughtBy, found.found, options.shrinkBudget),
   };
 }
 
@@ -100,13 +100,18 @@ const effortOf = ({ seeds, events, found }: ReturnType<typeof searches>): Effort
 
 function shrunkOf(
   scenario: Scenario,
+  sound: Scenario,
   property: string,
   found: ReturnType<typeof searches>["found"],
   budget: number,
 ): ShrunkRun | null {
   if (found === undefined || budget === 0) return null;
   const target = { scenario, chosen: scenario.cases[0]!, property, seed: found.seed, changes: {} };
-  const shrunk = shrink(target, found.at ?? scenario.duration, budget);
+  const shrunk = shrink(
+    { ...target, correctSystem: sound.cases[0]!.system },
+    found.at ?? scenario.duration,
+    budget,
+  );
   if (shrunk === undefined) return null;
   const { script, result } = shrunk;
   return {

@@ -33,6 +33,7 @@ export interface Assembled {
   deployment: Deployment;
   placements: readonly Placement[];
   readonly network: NetworkSpec;
+  readonly draws?: Scenario["draws"];
   readonly schedule: readonly FaultSpec[];
   /** How many faults of the schedule were drawn at random. Absent if none were requested. */
   readonly randomFaults?: number;
@@ -97,6 +98,7 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
       ...clientPlacements(clientGroups, bare, phases, driverOf(system)),
     ],
     network: networkOf(topology),
+    draws: scenario.draws,
     schedule,
     ...(wantsRandomFaults && { randomFaults: drawn.length }),
     faults: schedule.map(faultOf),

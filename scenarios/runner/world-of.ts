@@ -8,13 +8,15 @@ export const worldOf = ({
   network,
   placements,
   faults,
+  draws,
 }: Assembled): Pick<
   SimulationOptions,
-  "machines" | "network" | "placements" | "faults" | "hostable"
+  "machines" | "network" | "placements" | "faults" | "hostable" | "draws"
 > => ({
   machines: deployment.machines,
   network,
   placements,
   faults,
+  draws,
   hostable: deployment.hostable ?? [],
 });

@@ -1,36 +1,50 @@
 /**
- * The smallest list that is still good, as far as leaving parts out leads: every single thing of what
- * is left is needed. Delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating
- * Failure-Inducing Input", 2002), complements alone. `things` itself must be good.
+ * Removes parts of a list while it stays good, until no single element can be removed. This is delta
+ * debugging with complements only (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing
+ * Input", 2002). `things` itself must be good.
  *
- * @param isGood asked about shorter lists, in the same order; the fewer questions, the better
+ * @param isGood is called with shorter lists in the original order
  */
 export function ddmin<T>(
   things: readonly T[],
   isGood: (fewer: readonly T[]) => boolean,
 ): readonly T[] {
-  if (things.length > 0 && isGood([])) return [];
-  let left = things;
-  for (let parts = 2; left.length > 1; ) {
-    const size = Math.ceil(left.length / parts);
-    const fewer = withoutAPart(left, size, isGood);
-    if (fewer !== undefined) {
-      left = fewer;
-      parts = Math.max(2, parts - 1);
-    } else if (size === 1) return left;
-    else parts = Math.min(left.length, 2 * parts);
+  let left = removeChunks(things, isGood);
+  for (let before = things.length; left.length < before; ) {
+    before = left.length;
+    left = removeEachChunk(left, 1, isGood);
   }
   return left;
 }
 
-function withoutAPart<T>(
+/**
+ * One round of delta debugging: tries the whole list, its halves, and so on down to single elements.
+ *
+ * @param maxChunks stops early when the remaining list would have to be split into more chunks
+ */
+export function removeChunks<T>(
+  things: readonly T[],
+  isGood: (fewer: readonly T[]) => boolean,
+  maxChunks = Number.POSITIVE_INFINITY,
+): readonly T[] {
+  let left = things;
+  for (let size = left.length; size > 0 && left.length <= size * maxChunks; ) {
+    left = removeEachChunk(left, size, isGood);
+    size = size === 1 ? 0 : Math.ceil(Math.min(size, left.length) / 2);
+  }
+  return left;
+}
+
+/** Starts at the end, because removing a later event cannot disturb an earlier one. */
+function removeEachChunk<T>(
   things: readonly T[],
   size: number,
   isGood: (fewer: readonly T[]) => boolean,
-): readonly T[] | undefined {
-  for (let from = 0; from < things.length; from += size) {
-    const fewer = [...things.slice(0, from), ...things.slice(from + size)];
-    if (isGood(fewer)) return fewer;
+): readonly T[] {
+  let left = things;
+  for (let end = left.length; end > 0; end -= size) {
+    const fewer = [...left.slice(0, Math.max(0, end - size)), ...left.slice(end)];
+    if (isGood(fewer)) left = fewer;
   }
-  return undefined;
+  return left;
 }

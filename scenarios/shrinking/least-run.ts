@@ -12,7 +12,7 @@ import { describeFault } from "../../sim/faults/describe-fault.ts";
 import type { Trace, TraceRecord } from "../../sim/kernel/trace.ts";
 import { whatHappened } from "../../sim/kernel/trace-text.ts";
 import { type RunOutput, runScenario } from "../run.ts";
-import type { Scenario } from "../scenario.ts";
+import { resolveScenario, type Scenario } from "../scenario.ts";
 import { operationText } from "./operation-text.ts";
 import type { Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
@@ -31,10 +31,11 @@ export interface Search {
  * more events than there may be.
  */
 export function leastRun(
-  scenario: Scenario,
+  source: Scenario,
   { cases, seed }: Pick<RunResult, "cases" | "seed">,
   { changes, budget, onTrial }: Search,
 ): LeastRun | undefined {
+  const scenario = resolveScenario(source, { seed, changes });
   for (const { result, found, index } of failuresOf(cases)) {
     const { name: property, at = result.virtualTime } = found;
     if ((result.events * at) / Math.max(result.virtualTime, 1) > budget) continue;

@@ -1,9 +1,10 @@
-/** A run written down: who asks what and when, and which faults there are, one by one. */
+/** A run as an explicit list of requests, faults and random draws. */
 
 import type { AnyCall } from "../../sim/client/call.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
+import type { ScriptDraws } from "./draw.ts";
 
 /** Plain data: what a shrunk scenario's file holds. */
 export interface Script {
@@ -12,12 +13,17 @@ export interface Script {
   readonly tenants: readonly ScriptTenant[];
   /** In the order of their times. */
   readonly operations: readonly ScriptOperation[];
-  readonly faults: readonly FaultSpec[];
+  readonly faults: readonly ScriptFault[];
   /** Of the load; then all faults end. */
   readonly length: Duration;
   /** Rest before the final reads. */
   readonly settle: Duration;
+  /** Absent: the run uses sequential random streams, like an ordinary run. */
+  readonly draws?: ScriptDraws;
 }
+
+/** The ID identifies the fault's random draws while other faults are removed. */
+export type ScriptFault = FaultSpec & { readonly id?: number };
 
 export interface ScriptTenant {
   readonly name: string;
@@ -29,6 +35,8 @@ export interface ScriptOperation extends ScriptClient {
   /** By the client's own clock, µs since the start of the run. */
   readonly at: number;
   readonly call: AnyCall;
+  /** The request IDs of its attempts and steps. Only scripts with `draws` have them. */
+  readonly ids?: readonly number[];
 }
 
 /** A client, by its place. */

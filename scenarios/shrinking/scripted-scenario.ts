@@ -1,22 +1,33 @@
-import { linearizable } from "../../properties/histories/linearizable.ts";
-import { linearizableInTheLog } from "../../properties/histories/linearizable-in-the-log.ts";
 import type { RecordedLog } from "../../sim/client/recorded-log.ts";
+import type { ReservedIds } from "../../sim/client/scripted-ids.ts";
 import type { RecordedWorkload, Workload } from "../../sim/client/workload.ts";
 import { writtenLog } from "../../sim/client/written-log.ts";
-import type { Case, Expectation, Scenario, Tenant } from "../scenario.ts";
+import type { Case, Scenario, Tenant } from "../scenario.ts";
 import { clientName, peersOf, type Script, type ScriptOperation } from "./script.ts";
+import { producesResult } from "./single-check.ts";
+import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
 
 /**
- * One case of a scenario, its load and faults replaced by those of a script: the same system, and
- * of its checks only the named one (an invariant is watched whether or not a case names it).
+ * One case of a scenario with the requests, faults and random draws of a script. Of the case's
+ * expectations it keeps only the named one. Invariants and guarantees are checked as in any run.
  */
 export function scriptedScenario(
   scenario: Scenario,
   chosen: Case,
   script: Script,
   property: string,
+  recorder?: DrawRecorder,
 ): Scenario {
-  const { workload, tenants, swarm: _swarm, priorities: _priorities, ...rest } = scenario;
+  const { draws, faults } = script;
+  const {
+    workload,
+    tenants,
+    swarm: _swarm,
+    draws: _draws,
+    generate: _generate,
+    priorities: _priorities,
+    ...rest
+  } = scenario;
   const { faults: _f, workload: ownLoad, tenants: ownTenants, duration: _d, ...kept } = chosen;
   const load = ownLoad ?? workload;
   const asking = ownTenants ?? tenants ?? [];
@@ -27,16 +38,18 @@ export function scriptedScenario(
     tenants: asking
       .filter(({ name }) => script.tenants.some((tenant) => tenant.name === name))
       .map((tenant) => writtenTenant(script, tenant)),
-    faults: script.faults,
+    faults: faults.map(({ id: _, ...fault }) => fault),
+    ...(draws && { draws: () => new StableDraws(draws, faults, recorder) }),
     duration: script.length,
     settle: script.settle,
-    cases: [{ ...kept, expect: chosen.expect.filter((each) => judges(each, property)) }],
+    cases: [
+      {
+        ...kept,
+        expect: chosen.expect.filter((each) => producesResult(each.property.name, property)),
+      },
+    ],
   };
 }
-
-/** The log's own order is judged only beside linearizability: it is no check of its own. */
-const judges = ({ property: { name } }: Expectation, property: string): boolean =>
-  name === property || (name === linearizable.name && property === linearizableInTheLog.name);
 
 function writtenTenant(script: Script, { rates: _, from: __, ...tenant }: Tenant): Tenant {
   const own = script.tenants.find(({ name }) => name === tenant.name);
@@ -56,8 +69,14 @@ function written(script: Script, tenant: string | undefined, like: Workload): Re
     reads: like.reads,
     ...(like.table === undefined ? {} : { table: like.table }),
     retries: like.retries,
+    ...(script.draws && { original: like, reservedIds: reserveIds(script, own) }),
   };
 }
+
+const reserveIds = ({ operations }: Script, own: readonly ScriptOperation[]): ReservedIds => ({
+  byEntry: own.map(({ ids = [] }) => ids),
+  firstFree: operations.reduce((max, { ids = [] }) => Math.max(max, ...ids), -1) + 1,
+});
 
 function logOf(
   operations: readonly ScriptOperation[],

@@ -1,30 +1,32 @@
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { ddmin } from "./ddmin.ts";
+import { removeChunks } from "./ddmin.ts";
+import { Reduction } from "./reduction.ts";
 import type { Breach, Target, Trials } from "./trial.ts";
 
-/** Fewer faults, and then shorter ones: half as long, again and again, from either end. */
-export function shrinkFaults(breach: Breach, _target: Target, trials: Trials): Breach {
-  let best = breach;
-  const isGood = (faults: readonly FaultSpec[]): boolean => {
-    const fewer = trials.breach({ ...best.script, faults });
-    if (fewer !== undefined) best = fewer;
-    return fewer !== undefined;
-  };
-  ddmin(breach.script.faults, isGood);
-  for (let index = 0; index < best.script.faults.length; index += 1) {
-    for (const halve of [endedSooner, begunLater]) {
-      for (let times = 0; times < mostHalvings; times += 1) {
-        const { faults } = best.script;
-        const shorter = halve(faults[index]!);
-        if (shorter === undefined || !isGood(faults.with(index, shorter))) break;
-      }
-    }
-  }
-  return best;
+export function removeFaults(breach: Breach, _target: Target, trials: Trials): Breach {
+  const reduction = new Reduction(breach, trials);
+  removeChunks(breach.script.faults, (faults) => reduction.attempt({ faults }));
+  return reduction.best;
 }
 
-const mostHalvings = 8;
+/** Removes faults, and then repeatedly halves the remaining ones from either end. */
+export function shrinkFaults(breach: Breach, target: Target, trials: Trials): Breach {
+  const reduction = new Reduction(removeFaults(breach, target, trials), trials);
+  for (const index of reduction.script.faults.keys()) {
+    for (let times = 0; times < maxHalvings; times += 1) {
+      const { faults } = reduction.script;
+      const isShorter = [endedSooner, begunLater].some((halve) => {
+        const shorter = halve(faults[index]!);
+        return shorter !== undefined && reduction.attempt({ faults: faults.with(index, shorter) });
+      });
+      if (!isShorter) break;
+    }
+  }
+  return reduction.best;
+}
+
+const maxHalvings = 6;
 
 /** In whole ms, for people to read; undefined for what cannot be shorter. */
 function endedSooner(spec: FaultSpec): FaultSpec | undefined {

@@ -1,56 +1,53 @@
-import type { Operation } from "../../sim/client/history.ts";
-import { itemName } from "../../sim/client/item-key.ts";
 import { itemsNamed } from "../../sim/client/items-named.ts";
-import { runScenario } from "../run.ts";
-import { ddmin } from "./ddmin.ts";
-import { clientName, type ScriptOperation } from "./script.ts";
-import { scriptedScenario } from "./scripted-scenario.ts";
-import { type Breach, scriptOptions, type Target, type Trials } from "./trial.ts";
+import { removeChunks } from "./ddmin.ts";
+import { Reduction } from "./reduction.ts";
+import type { ScriptOperation } from "./script.ts";
+import type { Breach, Target, Trials } from "./trial.ts";
 
-/** Fewer operations. Those that the broken check names, and those of their items, are tried first. */
-export function shrinkOperations(breach: Breach, target: Target, trials: Trials): Breach {
-  let best = breach;
-  const isGood = (operations: readonly ScriptOperation[]): boolean => {
-    const fewer = trials.breach({ ...best.script, operations });
-    if (fewer !== undefined) best = fewer;
-    return fewer !== undefined;
-  };
-  if (breach.script.operations.length > fewEnough && breach.found.operations.length > 0) {
-    guesses(breach, target).some(isGood);
+/**
+ * Removes requests: first all that the failure does not mention, then whole groups, then chunks.
+ *
+ * @param maxChunks limits the effort; see `removeChunks`
+ */
+export function shrinkOperations(
+  breach: Breach,
+  _target: Target,
+  trials: Trials,
+  maxChunks?: number,
+): Breach {
+  const reduction = new Reduction(breach, trials);
+  const keep = (operations: readonly ScriptOperation[]): boolean =>
+    operations.length < reduction.script.operations.length && reduction.attempt({ operations });
+  if (breach.script.operations.length > fewEnough) guessRelevant(breach).some(keep);
+  for (const groupName of groupings) {
+    const { operations } = reduction.script;
+    const groups = [...new Set(operations.map(groupName))];
+    if (operations.length <= Math.max(fewEnough, 2 * groups.length)) continue;
+    removeChunks(
+      groups,
+      (kept) => keep(operations.filter((each) => kept.includes(groupName(each)))),
+      8,
+    );
   }
-  ddmin(best.script.operations, isGood);
-  return best;
+  removeChunks(reduction.script.operations, keep, maxChunks);
+  return reduction.best;
 }
 
-/** With so few a guess saves nothing. */
+/** With this few requests, guessing saves no trials. */
 const fewEnough = 8;
 
-/** The fewest first. */
-function guesses({ script, found }: Breach, target: Target): (readonly ScriptOperation[])[] {
-  const named = operationsNamed(script, found.operations, target);
-  const asked = new Set(named.map(({ process, invoked }) => `${process} ${invoked}`));
-  const items = new Set(named.map(({ key }) => key));
-  return [
-    script.operations.filter((one) => asked.has(`${clientName(one)} ${one.at}`)),
-    script.operations.filter(({ call }) =>
-      itemsNamed(call).some((one) => items.has(itemName(one))),
-    ),
-  ].filter(({ length }) => length > 0 && length < script.operations.length);
+const groupings: readonly ((operation: ScriptOperation) => string)[] = [
+  ({ call }) => call.kind,
+  ({ call }) => call.key,
+];
+
+/** The requests that the check names, and then all requests for their keys. */
+function guessRelevant({ script: { operations }, found }: Breach): (readonly ScriptOperation[])[] {
+  const ids = new Set<number>(found.operations);
+  const named = operations.filter((each) => each.ids?.some((id) => ids.has(id)));
+  const keys = new Set([...named.flatMap(listKeys), ...found.reason.split(/[^\w-]+/)]);
+  return [named, operations.filter((each) => listKeys(each).some((key) => keys.has(key)))];
 }
 
-/** What the broken check names by number, as the run's history has it. */
-function operationsNamed(
-  script: Breach["script"],
-  requests: readonly number[],
-  target: Target,
-): readonly Operation[] {
-  const { scenario, chosen, property } = target;
-  const scripted = scriptedScenario(scenario, chosen, script, property);
-  const { operations = [] } =
-    runScenario(scripted, scriptOptions(target, true)).recording.cases[0] ?? {};
-  const named = new Set(requests);
-  for (const { request, retryOf } of operations) {
-    if (named.has(request) && retryOf !== undefined) named.add(retryOf);
-  }
-  return operations.filter(({ request }) => named.has(request));
-}
+const listKeys = ({ call }: ScriptOperation): string[] =>
+  [call, ...itemsNamed(call)].map(({ key }) => key).filter((key) => key !== "");

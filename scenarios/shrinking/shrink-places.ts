@@ -1,21 +1,23 @@
+import { Reduction } from "./reduction.ts";
 import type { Script, ScriptOperation } from "./script.ts";
 import type { Breach, Target, Trials } from "./trial.ts";
 
-/** Fewer clients and machines, tenants that ask nothing left out. */
+/** Removes clients, idle tenants and machines. */
 export function shrinkPlaces(breach: Breach, _target: Target, trials: Trials): Breach {
-  let best = breach;
-  for (const change of [
-    atOneClient,
-    atOneClientEach,
-    withoutIdleClients,
-    atOneMachineEach,
-    atHalf,
-  ]) {
-    const script = change(best.script);
-    if (sizeOf(script) >= sizeOf(best.script)) continue;
-    best = trials.breach(script) ?? best;
+  const reduction = new Reduction(breach, trials);
+  // Clients do the final reads, so they stay even if no request is left.
+  const ofClients =
+    breach.script.operations.length > 0 ? [atOneClient, atOneClientEach, withoutIdleClients] : [];
+  // A smaller cluster tolerates fewer faults, and may have no spare machine to recover with.
+  const ofMachines =
+    breach.script.faults.length === 0 && breach.found.kind === "invariant"
+      ? [atOneMachineEach, atHalf]
+      : [];
+  for (const change of [...ofClients, ...ofMachines]) {
+    const script = change(reduction.script);
+    if (sizeOf(script) < sizeOf(reduction.script)) reduction.attempt(script);
   }
-  return best;
+  return reduction.best;
 }
 
 /** Clients and machines together. */

@@ -1,27 +1,27 @@
 /**
- * From a run in which a check breaks to a small one in which it still does: fewer operations, fewer
- * and shorter faults, fewer clients and machines, less time. Deterministic: it counts events, not
- * seconds.
+ * Reduces a failing run to a small one in which the same check fails. The budget counts events instead of
+ * seconds, so the result is the same on every machine.
  */
 
 import type { Duration } from "../../sim/kernel/time.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
+import type { Assembled } from "../runner/assemble.ts";
 import { prepare } from "../runner/prepare.ts";
-import { defaultSettle } from "../scenario.ts";
-import { shrinkFaults } from "./shrink-faults.ts";
+import { pinDraws } from "./pin-draws.ts";
+import { failsWithoutBug, type Pass, Search } from "./search.ts";
+import { reseed, unpinEach, unpinGroups, unpinUnused } from "./shrink-draws.ts";
+import { removeFaults, shrinkFaults } from "./shrink-faults.ts";
 import { shrinkOperations } from "./shrink-operations.ts";
 import { shrinkPlaces } from "./shrink-places.ts";
-import { shrinkTime } from "./shrink-time.ts";
-import { type Breach, type Target, type Trials, trialsOf } from "./trial.ts";
+import { endEarlier, shrinkTime } from "./shrink-time.ts";
+import { type Breach, hasInjectedBug, type Target, type Trials, trialsOf } from "./trial.ts";
 import { writeDown } from "./write-down.ts";
 
-/** What a shrink came to. */
 export interface Shrunk extends Breach {
-  /** Before anything was left out. */
+  /** The original size. Requests after the failure are not counted. */
   readonly before: Size;
-  /** How many runs it took. */
   readonly runs: number;
-  /** Without any one of its faults the check holds: the budget was enough to see that. */
+  /** The search ended within its budget, so the check passes without any one of the faults. */
   readonly isMinimal: boolean;
 }
 
@@ -33,11 +33,11 @@ export interface Size {
 }
 
 /**
- * @param at µs: when the check broke in the run that is to shrink
- * @param budget how many events all trials together may have
- * @param onTrial told after each of them how many there have been
- * @returns undefined when the run, written down request by request, does not break the check: its
- *   clients ask what depends on the answers, or the check compares several cases
+ * @param at when the check failed in the original run, in µs
+ * @param budget the max number of events in all trials together
+ * @param onTrial receives the number of runs so far
+ * @returns undefined if the check does not fail with a fixed list of requests, or if it is a numeric
+ *   expectation, which a smaller workload would miss for another reason
  */
 export function shrink(
   target: Target,
@@ -46,70 +46,91 @@ export function shrink(
   onTrial?: (runs: number) => void,
 ): Shrunk | undefined {
   const trials = trialsOf(target, budget, onTrial);
-  const base = firstBreach(target, at, trials);
-  if (base === undefined) return undefined;
-  const breach = leastOf(base, target, trials);
-  const before = { ...sizeOf(base), ...wholeOf(target) };
-  return { ...breach, before, runs: trials.runs, isMinimal: !trials.spent };
-}
-
-/** What one pass leaves out may make another possible. */
-function leastOf(base: Breach, target: Target, trials: Trials): Breach {
-  let best = base;
-  for (let weight = Number.POSITIVE_INFINITY; weightOf(best) < weight; ) {
-    weight = weightOf(best);
-    for (const pass of passes) best = pass(best, target, trials);
-    // Faults have become shorter since it was last asked whether all are needed.
-    best = withoutOneFault(best, trials) ?? best;
-  }
-  return best;
-}
-
-/** The first fault that is not needed left out; undefined: each is. */
-function withoutOneFault({ script }: Breach, trials: Trials): Breach | undefined {
-  for (const index of script.faults.keys()) {
-    const fewer = trials.breach({ ...script, faults: script.faults.toSpliced(index, 1) });
-    if (fewer !== undefined) return fewer;
-  }
-  return undefined;
-}
-
-type Pass = (breach: Breach, target: Target, trials: Trials) => Breach;
-
-const passes: readonly Pass[] = [
-  shrinkTime,
-  shrinkOperations,
-  shrinkTime,
-  shrinkFaults,
-  shrinkPlaces,
-  shrinkTime,
-];
-
-/** Written down as far as it must be: what comes after the break is rarely part of its cause. */
-function firstBreach(target: Target, at: number, trials: Trials): Breach | undefined {
   const { scenario, chosen, seed, changes } = target;
-  const [prepared] = prepare({ ...scenario, cases: [chosen] }, { seed, changes });
-  const { assembled } = prepared!;
-  const whole = assembled.phases.loadEnds;
-  const lengths = [ms(1), ms(100), seconds(1), seconds(5)].map((more) => wholeMs(at + more));
-  for (const length of [...lengths.filter((each) => each < whole), whole]) {
+  const { assembled } = prepare({ ...scenario, cases: [chosen] }, { seed, changes })[0]!;
+  if (isNumeric(target) && !hasInjectedBug(target)) return undefined;
+  const recorded = recordFailure(target, assembled, at, trials);
+  if (recorded === undefined || (isNumeric(target) && !recorded.needsBug)) return undefined;
+  const search = new Search(recorded.breach, target, trials, recorded.needsBug);
+  minimize(search, trials);
+  const isMinimal = !trials.spent;
+  search.apply([unpinUnused]);
+  const before = {
+    ...sizeOf(recorded.breach),
+    faults: assembled.schedule.length,
+    length: assembled.phases.loadEnds,
+  };
+  return { ...search.best, before, runs: trials.runs, isMinimal };
+}
+
+/** Cheap passes that remove a lot come first, because they make every later trial cheaper. */
+function minimize(search: Search, trials: Trials): void {
+  const coarse: Pass = (...parts) => shrinkOperations(...parts, 8);
+  search.apply([repeat([endEarlier, coarse, removeFaults, unpinUnused, unpinGroups])]);
+  do {
+    search.apply([
+      repeat([shrinkOperations, removeFaults, endEarlier, unpinUnused, unpinGroups, reseed]),
+      repeat([unpinEach, shrinkPlaces, shrinkFaults, shrinkTime, shrinkOperations]),
+    ]);
+  } while (removeOneFault(search, trials));
+}
+
+/** Repeats passes while they make progress: what one removes may unblock another. */
+const repeat =
+  (passes: readonly Pass[]): Pass =>
+  (breach, target, trials) => {
+    let best = breach;
+    for (let before = Number.POSITIVE_INFINITY; weigh(best) < before && !trials.spent; ) {
+      before = weigh(best);
+      for (const pass of passes) best = pass(best, target, trials);
+    }
+    return best;
+  };
+
+/** Uses complete runs, because a fault is reported as necessary only if the check never fails without it. */
+function removeOneFault(search: Search, trials: Trials): boolean {
+  const { script } = search.best;
+  return script.faults.some(
+    (_, index) =>
+      !trials.spent && search.attempt({ ...script, faults: script.faults.toSpliced(index, 1) }),
+  );
+}
+
+/** Turns the run into a script. If possible, the workload ends right after the failure. */
+function recordFailure(
+  target: Target,
+  assembled: Assembled,
+  at: number,
+  trials: Trials,
+): { readonly breach: Breach; readonly needsBug: boolean } | undefined {
+  const { scenario, seed } = target;
+  const { loadEnds, auditAt } = assembled.phases;
+  const settle = (auditAt - loadEnds) as Duration;
+  const lengths = [ms(1), ms(100), seconds(1), seconds(5)].map((more) =>
+    ms(Math.ceil((at + more) / 1_000)),
+  );
+  for (const length of [...lengths.filter((each) => each < loadEnds), loadEnds]) {
     if (trials.spent) return undefined;
-    const settle = scenario.settle ?? defaultSettle;
-    const script = writeDown(assembled, seed, scenario.topology.zones, length, settle);
-    const breach = trials.breach(script);
-    if (breach !== undefined) return breach;
+    const breach = pinDraws(
+      writeDown(assembled, seed, scenario.topology.zones, length, settle),
+      seed,
+      trials,
+    );
+    if (breach === undefined) continue;
+    const needsBug = hasInjectedBug(target) && !failsWithoutBug(breach.script, trials);
+    // Otherwise the shorter run itself might be the cause of the failure.
+    const isSameFailure = hasInjectedBug(target) ? needsBug : breach.found.kind !== "final";
+    if (isSameFailure || length === loadEnds) return { breach, needsBug };
   }
   return undefined;
 }
 
-const wholeMs = (time: number): Duration => ms(Math.ceil(time / 1_000));
-
-/** What the run had that was not even written down. */
-function wholeOf({ scenario, chosen, seed, changes }: Target): Pick<Size, "faults" | "length"> {
-  const [prepared] = prepare({ ...scenario, cases: [chosen] }, { seed, changes });
-  const { schedule, phases } = prepared!.assembled;
-  return { faults: schedule.length, length: phases.loadEnds };
-}
+const isNumeric = ({ chosen, property: name }: Target): boolean =>
+  chosen.expect.some(
+    ({ property }) =>
+      property.name === name &&
+      (property.kind === "figure" || ("isNumeric" in property && property.isNumeric)),
+  );
 
 export function sizeOf({ script }: Pick<Breach, "script">): Size {
   const ofTenants = script.tenants.flatMap(({ zones }) => Object.values(zones));
@@ -122,8 +143,4 @@ export function sizeOf({ script }: Pick<Breach, "script">): Size {
   };
 }
 
-function weightOf(breach: Breach): number {
-  const { operations, faults, clients } = sizeOf(breach);
-  const machines = breach.script.zones.reduce((sum, zone) => sum + zone.machines, 0);
-  return operations + faults + clients + machines;
-}
+const weigh = ({ script }: Breach): number => script.operations.length + script.faults.length;

@@ -1,11 +1,9 @@
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
-import { describeFault } from "../../sim/faults/describe-fault.ts";
-import { formatDuration } from "../../sim/parts/duration-text.ts";
 import { prepare } from "../runner/prepare.ts";
-import type { Case, Scenario } from "../scenario.ts";
-import { operationText } from "../shrinking/operation-text.ts";
+import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
+import { describeScript } from "../shrinking/script-text.ts";
 import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
-import { type Shrunk, type Size, shrink } from "../shrinking/shrink.ts";
+import { type Shrunk, shrink } from "../shrinking/shrink.ts";
 import type { Target } from "../shrinking/trial.ts";
 
 /** What a run came to, and how it was asked for. */
@@ -36,8 +34,10 @@ export class BrokenPromise extends Error {
   readonly least: Scenario;
 
   constructor(failing: Failing, broken: Broken) {
-    const { chosen, row } = broken;
-    const target = { ...failing, chosen, property: row.name };
+    const { row } = broken;
+    const scenario = resolveScenario(failing.scenario, failing);
+    const chosen = scenario.cases[failing.scenario.cases.indexOf(broken.chosen)] ?? broken.chosen;
+    const target = { ...failing, scenario, chosen, property: row.name };
     const shrunk = shrunkOf(target, row, failing.budget);
     super(messageOf(failing, broken, shrunk));
     this.property = row.name;
@@ -47,7 +47,7 @@ export class BrokenPromise extends Error {
     this.least =
       shrunk === undefined
         ? failing.scenario
-        : scriptedScenario(failing.scenario, chosen, shrunk.script, row.name);
+        : scriptedScenario(scenario, chosen, shrunk.script, row.name);
   }
 }
 
@@ -56,15 +56,14 @@ export interface Broken {
   readonly row: PropertyResult;
 }
 
-/** Of checks that were to hold, the first that broke; undefined: none did. */
+/** The first unexpected failure. A result lists the check nearest to the cause first. */
 export function brokenIn(scenario: Scenario, result: RunResult): Broken | undefined {
   const broken = result.cases.flatMap(({ properties }, index) =>
     properties
       .filter(({ expected, verdict }) => expected === "holds" && verdict === "broken")
       .map((row) => ({ chosen: scenario.cases[index]!, row })),
   );
-  const at = ({ row }: Broken): number => row.at ?? result.virtualTime;
-  return broken.sort((one, other) => at(one) - at(other))[0];
+  return broken[0];
 }
 
 function shrunkOf(target: Target, row: PropertyResult, budget: number): Shrunk | undefined {
@@ -81,23 +80,8 @@ const messageOf = (
 ): string =>
   [
     `${row.name} breaks on seed ${seed} of ${scenario.name}: ${(shrunk?.found ?? row).reason}.`,
-    ...(shrunk === undefined ? [] : leastInWords(shrunk)),
+    ...(shrunk === undefined
+      ? []
+      : describeScript(shrunk.script, shrunk.before, () => shrunk.isMinimal)),
     ...replay.map((line) => `replay: ${line}`),
   ].join("\n");
-
-function leastInWords({ script, before, isMinimal }: Shrunk): readonly string[] {
-  const { operations, faults, length } = script;
-  const size = { operations: operations.length, faults: faults.length, length };
-  return [
-    `${sizeText(size)} of ${sizeText(before)} are enough:`,
-    ...operations.map((operation) => `  ${operationText(operation)}`),
-    ...faults.map((fault) => `  ${describeFault(fault)}${isMinimal ? " (necessary)" : ""}`),
-  ];
-}
-
-const sizeText = ({
-  operations,
-  faults,
-  length,
-}: Pick<Size, "operations" | "faults" | "length">): string =>
-  `${operations} operation${operations === 1 ? "" : "s"}, ${faults} fault${faults === 1 ? "" : "s"} and ${formatDuration(length)}`;

@@ -27,10 +27,7 @@ test("a mistake is found, shrunk to one write, and found again by seed and path"
     });
   const error = find({ seed: 2 });
   t.regex(error.message, /^acknowledged-is-durable breaks on seed \d+ of generated: /);
-  t.regex(
-    error.message,
-    /\n1 operation, 0 faults and \d+ms of .* are enough:\n {2}[\d.]+ ms client/,
-  );
+  t.regex(error.message, /\nShrunk to 1 request and 0 faults in .*:\n {2}[\d.]+ ms client/);
   const [, path] = /\{ seed: 2, path: "([\d:]+)" \}\)$/.exec(error.message) ?? [];
   t.is(find({ seed: 2, path: path! }).message, error.message);
 });

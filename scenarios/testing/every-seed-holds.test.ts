@@ -37,7 +37,7 @@ test("a broken promise comes with the least that breaks it, and how to see it ag
   t.regex(first!, /^acknowledged-is-durable breaks on seed 3 of leader-crash: storage-\w ack/);
   t.regex(
     size!,
-    /^\d operations?, 0 faults and \d+ms of \d+ operations?, 0 faults and 1s are enough:/,
+    /^Shrunk to \d requests? and 0 faults in \d+\sms \(from \d+ requests? and 0 faults in 1\ss\):/,
   );
   t.regex(more[0]!, /^ {2}[\d.]+ ms client-\w-\d \w+ key-\d+/);
   t.deepEqual(more.slice(-2), [

@@ -48,7 +48,7 @@ export function tryOnce(
   at: LocalTime,
   effects: ClientEffects,
 ): void {
-  const id = nextId(state);
+  const id = nextId(state, errand.worker);
   errand.first ??= id;
   if (errand.round !== undefined) errand.round.first ??= id;
   const { call } = errand;

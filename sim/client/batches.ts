@@ -34,10 +34,10 @@ type Asked = Omit<BatchUnderWay, "id" | "requests" | "phase">;
 
 function send(state: ClientState, asked: Asked, effects: ClientEffects): void {
   const { entry, settings } = state.setup;
-  const id = nextId(state);
+  const id = nextId(state, asked.worker);
   const requests: Batched[] = [];
   const calls = asked.calls.map((batched): BatchedCall => {
-    const number = nextId(state);
+    const number = nextId(state, asked.worker);
     const first = batched.first ?? number;
     const request = { ...requestOf(batched.call, number, first, undefined), batch: id } as Batched;
     requests.push(request);
@@ -137,7 +137,7 @@ function wait(
   retry: number,
   effects: ClientEffects,
 ): void {
-  const id = nextId(state);
+  const id = nextId(state, asked.worker);
   state.batches?.set(id, { ...asked, id, requests: [], phase: "waiting" });
   effects.setTimer(timerOf(id), ...waitRange(state.setup.settings, kind, retry));
 }

@@ -10,10 +10,11 @@ import type { PartOperation } from "./history.ts";
 import type { ItemKey } from "./item-key.ts";
 import type { KeyState } from "./keys.ts";
 import type { Batch, Request, RequestId, Response, SessionRequest } from "./operation.ts";
+import { type ScriptedIds, takeScriptedId } from "./scripted-ids.ts";
 import type { SendingRate } from "./sending-rate.ts";
 import type { ClientSettings } from "./settings.ts";
 import type { SetRead } from "./word-sets.ts";
-import type { Workload } from "./workload.ts";
+import type { RecordedWorkload, Workload } from "./workload.ts";
 
 export interface ClientSetup {
   /** From 0; unique among `clients`: all of the run, so that request numbers are. */
@@ -51,7 +52,7 @@ export interface Round {
 /** A request as the client means it, through all its attempts. */
 export interface LogicalRequest {
   readonly call: Call;
-  /** Closed loop: who thinks when it is done. */
+  /** In a closed loop, the worker that sent it. In a log with reserved IDs, its entry. */
   readonly worker: number | undefined;
   readonly phase: "load" | "audit";
   /** The first attempt; its number is what a put writes. Undefined until it is made. */
@@ -140,15 +141,19 @@ export interface ClientState {
   seen: BucketMap<Value>;
   /** Contexts of the latest answers, by item; absent until a system gives one. */
   contexts?: BucketMap<string>;
+  /** Present only if the workload reserves request IDs. */
+  scriptedIds?: ScriptedIds;
 }
 
 export type ClientMessage = Request | SessionRequest | Batch | Response;
 export type ClientEffects = Effects<ClientMessage, never>;
 
 /** A number that no other request of the run has. */
-export function nextId(state: ClientState): RequestId {
+export function nextId(state: ClientState, worker?: number): RequestId {
   const { index, clients } = state.setup;
   const id = (state.count * clients + index) as RequestId;
   state.count += 1;
-  return id;
+  if (state.scriptedIds === undefined || worker === undefined) return id;
+  const { reservedIds } = state.setup.workload as RecordedWorkload;
+  return takeScriptedId(state.scriptedIds, reservedIds!, worker, id);
 }

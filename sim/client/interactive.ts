@@ -23,7 +23,7 @@ export function beginTransaction(
   worker: number | undefined,
   effects: ClientEffects,
 ): void {
-  const id = nextId(state);
+  const id = nextId(state, worker);
   const { isolation: consistency } = call;
   const { index: client, tenant } = state.setup;
   const session: Session = { id, call, worker, parts: [], phase: "open", waitsFor: id };
@@ -101,7 +101,7 @@ export function onSessionTimer(state: ClientState, timer: string, effects: Clien
 function askOn(state: ClientState, session: Session, effects: ClientEffects): void {
   const { id: transaction, parts } = session;
   const step = nextStep(session);
-  const request = nextId(state);
+  const request = nextId(state, session.worker);
   session.waitsFor = request;
   session.phase = step === undefined ? "committing" : "asking";
   const { entry } = state.setup;
@@ -166,8 +166,12 @@ function partOf(
 }
 
 /** Nobody waits for its answer. */
-function abort(state: ClientState, { id: transaction }: Session, effects: ClientEffects): void {
-  const request = nextId(state);
+function abort(
+  state: ClientState,
+  { id: transaction, worker }: Session,
+  effects: ClientEffects,
+): void {
+  const request = nextId(state, worker);
   effects.send(state.setup.entry, { kind: "abort", request, key: "", transaction });
 }
 

@@ -5,7 +5,7 @@ import { ask } from "./attempts.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
 import { inSegments, nextRequest } from "./next-call.ts";
 import { awaitArrival, picker, thinkAgain } from "./pacing.ts";
-import { callAt, dueAt, entryOf } from "./recorded-load.ts";
+import { callAt, dueAt, entriesFor, entryOf } from "./recorded-load.ts";
 import { isRecorded, type RecordedWorkload } from "./workload.ts";
 
 export function beginLoad(state: ClientState, at: LocalTime, effects: ClientEffects): void {
@@ -14,7 +14,10 @@ export function beginLoad(state: ClientState, at: LocalTime, effects: ClientEffe
     const wait = (loadBegins - at) as Duration;
     return effects.setTimer("load-begins", wait, wait);
   }
-  if (isRecorded(workload)) return awaitEntry(state, workload, at, effects);
+  if (isRecorded(workload)) {
+    resumeScript(state, workload, at);
+    return awaitEntry(state, workload, at, effects);
+  }
   const { arrivals } = workload;
   if (arrivals.kind === "open") return awaitArrival(arrivals, state, at, effects);
   for (let worker = 0; worker < arrivals.perClient; worker += 1) thinkAgain(state, worker, effects);
@@ -43,6 +46,16 @@ export function onLoadTimer(
   if (timer === "arrival" && arrivals.kind === "open") awaitArrival(arrivals, state, at, effects);
 }
 
+/** A client that restarts skips the requests that were due earlier, so it never uses a reserved ID twice. */
+function resumeScript(state: ClientState, workload: RecordedWorkload, at: LocalTime): void {
+  if (workload.reservedIds === undefined) return;
+  const { peer, peers, clients } = state.setup;
+  const entries = entriesFor(workload.arrivals.log, peer, peers);
+  state.position = entries.filter((entry) => dueAt(workload, entry) < at).length;
+  state.count += Math.ceil(workload.reservedIds.firstFree / clients);
+  state.scriptedIds = { used: new Map(), firstIds: new Map() };
+}
+
 /** Asks whatever is due by now, and waits for the entry behind it. */
 function onEntry(
   state: ClientState,
@@ -56,7 +69,8 @@ function onEntry(
     const entry = entryOf(log, peer, peers, state.position);
     if (entry === undefined || dueAt(workload, entry) > at) break;
     state.position += 1;
-    ask(state, callAt(workload, entry, picker(effects)), undefined, at, effects);
+    const worker = state.scriptedIds === undefined ? undefined : entry;
+    ask(state, callAt(workload, entry, picker(effects)), worker, at, effects);
   }
   awaitEntry(state, workload, at, effects);
 }

@@ -20,7 +20,7 @@ export function storedBefore(workload: Workload | undefined): readonly Stored[] 
   if (workload === undefined) return [];
   if (!isRecorded(workload)) return workload.finds ? likeliestItems(workload) : [];
   const { log } = workload.arrivals;
-  if (log.calls !== undefined) return [];
+  if (log.calls !== undefined) return storedBefore(workload.original);
   const { table } = workload;
   const met = new Set<number>();
   const stored: Stored[] = [];

@@ -8,6 +8,7 @@ import { incrementsOf, type Mix, mixOf } from "./mix.ts";
 import type { Consistency } from "./operation.ts";
 import type { Paging, Queries, Scans } from "./page-choice.ts";
 import type { RecordedLog } from "./recorded-log.ts";
+import type { ReservedIds } from "./scripted-ids.ts";
 import type { SortChoice } from "./sort-keys.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
 
@@ -61,6 +62,9 @@ export interface RecordedWorkload {
     /** 1: at the recorded times; 2: twice as many requests per second. */
     readonly scale: number;
   };
+  /** In a shrunk run: the workload that the requests were recorded from. */
+  readonly original?: Workload;
+  readonly reservedIds?: ReservedIds;
   /** Logs do not say. */
   readonly reads: Reads;
   /** Which table all of its keys are of. Absent: the system has one table. */

@@ -45,4 +45,6 @@ const parts = 1_000_000;
 
 /** True in this share of the draws, to one part in a million. */
 export const happens = (share: number, random: RandomStream): boolean =>
-  random.below(parts) < Math.round(share * parts);
+  isInShare(share, random.below(parts));
+
+export const isInShare = (share: number, draw: number): boolean => draw < Math.round(share * parts);

@@ -1,5 +1,6 @@
 import type { Keep } from "./disk-log.ts";
 import { type Sampler, sampler } from "./distribution.ts";
+import type { DrawSource } from "./draw-source.ts";
 import type { RandomStream, Streams } from "./random.ts";
 import type { Duration, SimTime } from "./time.ts";
 import type { MachineSpec } from "./topology.ts";
@@ -34,8 +35,9 @@ export class Disk {
   }
 
   /** When an append of so many bytes, asked for now, is flushed. Transfers queue; flushes overlap. */
-  flushed(now: SimTime, bytes: number): number {
-    const flush = this.stretched(this.flushTime(this.flushes));
+  flushed(now: SimTime, bytes: number, source?: DrawSource): number {
+    const given = source?.diskTime("write", this.flushTime, this.flushes);
+    const flush = this.stretched(given ?? this.flushTime(this.flushes));
     if (this.bandwidth === 0 || bytes === 0) return now + flush;
     const transfer = this.stretched(Math.ceil((bytes / this.bandwidth) * 1_000_000));
     this.freeAt = Math.max(now, this.freeAt) + transfer;
@@ -43,8 +45,9 @@ export class Disk {
   }
 
   /** When a page asked for now has been read. */
-  read(now: SimTime): number {
-    return now + this.stretched(this.readTime(this.reads));
+  read(now: SimTime, source?: DrawSource): number {
+    const given = source?.diskTime("read", this.readTime, this.reads);
+    return now + this.stretched(given ?? this.readTime(this.reads));
   }
 
   private stretched(time: number): number {

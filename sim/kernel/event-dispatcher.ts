@@ -50,6 +50,7 @@ export class EventDispatcher {
   start(instance: RoleInstance): void {
     this.instance = instance;
     this.event = undefined;
+    this.run.draws?.onDispatch(instance, undefined);
     instance.starts++;
     const at = instance.machine.clock.read(this.run.now);
     if (this.isChecked()) {
@@ -73,6 +74,7 @@ export class EventDispatcher {
   handle(instance: RoleInstance, event: Event<AnyMessage, unknown>): void {
     this.instance = instance;
     this.event = event;
+    this.run.draws?.onDispatch(instance, event);
     if (this.isChecked()) {
       this.finish(instance, this.checker.handle(instance, event));
       return;

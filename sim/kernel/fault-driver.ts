@@ -32,12 +32,13 @@ export class FaultDriver {
 
   /** It begins at its time; at once, if that has passed. */
   add(fault: Fault): void {
-    const { pending, now, recorder, streams } = this.run;
+    const { pending, now, recorder, streams, draws } = this.run;
     const index = this.faults.length;
+    const stream = streams(`fault/${index}/${fault.name}`);
     this.faults.push({
       fault,
       label: recorder.labels.of(`${fault.name} ${fault.about}`),
-      random: streams(`fault/${index}/${fault.name}`),
+      random: draws?.faultStream(index, stream) ?? stream,
       begins: pending.add(Math.max(now, fault.from), due.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)
         ? pending.add(Math.max(now, fault.until), due.faultEnds, index, noCause)

@@ -41,7 +41,7 @@ export function combineFingerprints(fingerprints: readonly string[]): string {
 }
 
 /** Spreads every bit over the whole word (the finaliser of MurmurHash3). */
-function avalanche(word: number): number {
+export function avalanche(word: number): number {
   let mixed = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return mixed ^ (mixed >>> 16);

@@ -66,8 +66,8 @@ export class Interpreter {
     bytes: number,
     checkpoint: boolean,
   ): void {
-    const { pending, now, current } = this.run;
-    const done = Math.max(instance.log.lastDone, instance.machine.disk.flushed(now, bytes));
+    const { pending, now, current, draws } = this.run;
+    const done = Math.max(instance.log.lastDone, instance.machine.disk.flushed(now, bytes, draws));
     instance.log.lastDone = done;
     instance.log.append(record, checkpoint);
     const slot = pending.add(done, due.flushed, instance.index, current);
@@ -75,16 +75,21 @@ export class Interpreter {
   }
 
   private fetch(instance: RoleInstance, ticket: number): void {
-    const { pending, now, current } = this.run;
-    const slot = pending.add(instance.machine.disk.read(now), due.fetched, instance.index, current);
+    const { pending, now, current, draws } = this.run;
+    const done = instance.machine.disk.read(now, draws);
+    const slot = pending.add(done, due.fetched, instance.index, current);
     pending.epoch[slot] = instance.epoch;
     pending.value[slot] = ticket;
   }
 
   private setTimer(instance: RoleInstance, timer: string, min: Duration, max: Duration): void {
-    const { pending, now, current } = this.run;
+    const { pending, now, current, draws } = this.run;
     this.cancelTimer(instance, timer);
-    const wait = max > min ? min + instance.delays.below(max - min + 1) : min;
+    let wait: number = min;
+    if (max > min) {
+      const { delays } = instance;
+      wait = draws?.timerDelay(timer, min, max, delays) ?? min + delays.below(max - min + 1);
+    }
     const { clock } = instance.machine;
     const target = clock.count(now) + wait;
     const slot = pending.add(clock.whenCounted(target, now), due.timer, instance.index, current);

@@ -59,7 +59,8 @@ export class MachineFaults implements FaultActions {
     this.network.forgetWork(machine);
     for (const instance of machine.instances) {
       instance.stop(this.run);
-      instance.log.crash(machine.disk.keep, machine.disk.draws);
+      const { keep, draws } = machine.disk;
+      instance.log.crash(keep, this.run.draws?.crashStream(instance, draws) ?? draws);
     }
   }
 

@@ -63,7 +63,7 @@ export class Network {
   send(from: RoleInstance, to: Address, message: AnyMessage, bytes: number): void {
     const link = from.links.get(to) ?? this.connect(from, to);
     this.sent++;
-    const { now } = this.run;
+    const { now, draws } = this.run;
     if (link === undefined || !link.to.present) {
       this.miss(from, to, message);
       return;
@@ -73,7 +73,7 @@ export class Network {
       return;
     }
     // Drawn even if a fault drops the message, so that it shifts no later draw.
-    let arrival = now + link.delay(link.random);
+    let arrival = now + (draws?.messageDelay(link, message) ?? link.delay(link.random));
     if (this.bandwidth > 0 && bytes > 0) arrival += this.transfer(link, bytes);
     if (this.filters.length > 0) {
       this.filtered(link, arrival, message);
@@ -174,7 +174,8 @@ export class Network {
 
   /** A copy comes after its original, unless order is off; but later messages may overtake it. */
   private copy(link: Link, original: number, message: AnyMessage): void {
-    const drawn = this.run.now + link.delay(link.copies) + this.verdict.delay;
+    const delay = this.run.draws?.duplicateDelay(link) ?? link.delay(link.copies);
+    const drawn = this.run.now + delay + this.verdict.delay;
     const arrival = this.verdict.unordered ? drawn : Math.max(drawn, original);
     this.copied++;
     this.queue(link, arrival, message, isCopy | isUnordered);

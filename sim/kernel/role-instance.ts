@@ -90,7 +90,10 @@ export class RoleInstance {
 
   /** Where its picks are drawn from. */
   get picks(): RandomStream {
-    this.drawnPicks ??= this.run.streams(`pick/${this.address}`);
+    if (this.drawnPicks === undefined) {
+      const stream = this.run.streams(`pick/${this.address}`);
+      this.drawnPicks = this.run.draws?.pickStream(stream) ?? stream;
+    }
     return this.drawnPicks;
   }
 

@@ -1,3 +1,4 @@
+import type { DrawSource } from "./draw-source.ts";
 import type { Observers } from "./observers.ts";
 import { PendingEvents } from "./pending-events.ts";
 import type { Streams } from "./random.ts";
@@ -18,8 +19,11 @@ export class Run {
   readonly streams: Streams;
   readonly recorder: Recorder;
   readonly observers: Observers;
+  /** Undefined in an ordinary run. */
+  readonly draws: DrawSource | undefined;
 
-  constructor(streams: Streams, recorder: Recorder, observers: Observers) {
+  constructor(streams: Streams, recorder: Recorder, observers: Observers, draws?: DrawSource) {
+    this.draws = draws;
     this.streams = streams;
     this.recorder = recorder;
     this.observers = observers;
@@ -28,6 +32,7 @@ export class Run {
   /** Begins a new event and takes it down. Arguments as in `Recorder.record`. */
   begin(kind: number, role: number, peer: number, label: number, cause: number): void {
     this.current = this.events++;
+    this.draws?.onEvent(this.current, cause, this.now);
     this.recorder.record(this.now, kind, role, peer, label, cause);
   }
 }

@@ -1,3 +1,4 @@
+import type { DrawSource } from "./draw-source.ts";
 import type { CheckWindow } from "./event-dispatcher.ts";
 import type { Fault } from "./fault.ts";
 import type { Observer } from "./observer.ts";
@@ -16,6 +17,8 @@ export interface SimulationOptions {
    */
   readonly hostable?: readonly AnyRole[];
   readonly faults: readonly Fault[];
+  /** Creates the source of all random values. Default: sequential streams from the seed. */
+  readonly draws?: (() => DrawSource) | undefined;
   /** Check mode for all events, for none, or for a window of event numbers. */
   readonly mode: "fast" | "check" | CheckWindow;
   readonly observers?: readonly Observer[];

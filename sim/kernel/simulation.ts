@@ -64,7 +64,8 @@ export interface Simulation {
 export function createSimulation(options: SimulationOptions): Simulation {
   refuseUnknownNames(options);
   const recorder = new Recorder(options.keepTrace ?? false, options.scratch);
-  const run = new Run(streamsOf(options.seed), recorder, new Observers(options.observers ?? []));
+  const observers = new Observers(options.observers ?? []);
+  const run = new Run(streamsOf(options.seed), recorder, observers, options.draws?.());
   const machines = options.machines.map((spec) => new Machine(spec, run.streams));
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
   const registry = new RoleRegistry(run, byName, options.placements);

@@ -1,0 +1,24 @@
+import type { Script } from "./script.ts";
+import type { Breach, Trials } from "./trial.ts";
+
+/** Keeps the smallest failing script that a pass has found so far. */
+export class Reduction {
+  best: Breach;
+  private readonly trials: Trials;
+
+  constructor(breach: Breach, trials: Trials) {
+    this.best = breach;
+    this.trials = trials;
+  }
+
+  get script(): Script {
+    return this.best.script;
+  }
+
+  /** Keeps the change and returns true if the check still fails with it. */
+  attempt(change: Partial<Script>): boolean {
+    const smaller = this.trials.breach({ ...this.script, ...change });
+    this.best = smaller ?? this.best;
+    return smaller !== undefined;
+  }
+}

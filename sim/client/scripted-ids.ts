@@ -1,0 +1,35 @@
+/**
+ * Request IDs in a shrunk run. An ID is also the value that a put writes, and systems hash and compare
+ * it, so each scripted request keeps the IDs that it had in the original run.
+ */
+
+import type { RequestId } from "./operation.ts";
+
+/** For each entry of a log: the IDs of its attempts and steps, in order. */
+export interface ReservedIds {
+  readonly byEntry: readonly (readonly number[])[];
+  /** No log of the run reserves this ID or a higher one. */
+  readonly firstFree: number;
+}
+
+export interface ScriptedIds {
+  /** The IDs used so far, by log entry. */
+  readonly used: Map<number, RequestId[]>;
+  /** Maps each used ID to the first ID of its entry. */
+  readonly firstIds: Map<number, RequestId>;
+}
+
+/** Returns the next reserved ID of the entry, or `fresh` if it needs more IDs than it has reserved. */
+export function takeScriptedId(
+  { used, firstIds }: ScriptedIds,
+  reserved: ReservedIds,
+  entry: number,
+  fresh: RequestId,
+): RequestId {
+  const ids = used.get(entry) ?? [];
+  const id = (reserved.byEntry[entry]?.[ids.length] ?? fresh) as RequestId;
+  ids.push(id);
+  used.set(entry, ids);
+  firstIds.set(id, ids[0]!);
+  return id;
+}

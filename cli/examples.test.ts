@@ -41,6 +41,7 @@ for (const page of [
   "comparison",
   "films",
   "sweeps",
+  "fuzzing",
   "shrinking",
   "histories",
   "mistakes",

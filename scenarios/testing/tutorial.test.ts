@@ -1,15 +1,17 @@
-/** The code of `docs/property-testing.md` runs as it stands. */
+/** The code of `docs/property-testing.md` and `docs/fuzzing.md` runs as it stands. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { consumer } from "./consumer.test-helper.ts";
 
-const page = readFileSync(new URL("../../docs/property-testing.md", import.meta.url), "utf8");
+const page = ["property-testing", "fuzzing"]
+  .map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), "utf8"))
+  .join("\n");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
 test("every block of the tutorial is a test that passes", (t) => {
-  t.is(blocks.length, 4);
+  t.is(blocks.length, 5);
   const { directory, run } = consumer(t);
   for (const [index, code] of blocks.entries()) {
     writeFileSync(join(directory, `block-${index}.js`), code);
@@ -18,7 +20,7 @@ test("every block of the tutorial is a test that passes", (t) => {
   writeFileSync(join(directory, "all.js"), all);
   const { status, printed } = run("all.js");
   t.is(status, 0, printed);
-  t.regex(printed, /# tests 4\n/);
+  t.regex(printed, /# tests 5\n/);
   t.regex(printed, /# fail 0\n/);
 });
 

@@ -3,7 +3,7 @@ import { type Figure, isReached } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 
 for (const benchmark of benchmarks) {
-  test(`the benchmark ${benchmark.name} yields finite figures`, (t) => {
+  test(`the benchmark ${benchmark.name} yields finite figures [long]`, (t) => {
     const figures = benchmark.run({ repetitions: 1, share: 0.01 });
     t.true(figures.length > 0);
     for (const { name, value, ratio = 1, unit } of figures) {

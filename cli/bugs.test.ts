@@ -2,7 +2,7 @@ import test from "ava";
 import { desk } from "./commands.test-helper.ts";
 import { exitCode } from "./exit-code.ts";
 
-test("a bug is caught, in its reproduction scenario and under random faults, and shrunk", async (t) => {
+test("a bug is caught, in its reproduction scenario and under random faults, and shrunk [long]", async (t) => {
   const { code, out } = await desk(t).type("bugs", "--bug", "ack-before-quorum", "--json");
   t.is(code, exitCode.holds);
   const document = JSON.parse(out);
@@ -18,7 +18,7 @@ test("a bug is caught, in its reproduction scenario and under random faults, and
   t.true(row.shrunk.operations <= 3 && row.shrunk.faults === 0 && row.shrunk.length < 1_000_000);
 });
 
-test("what a search does not find in its seeds is unknown, and shown as such", async (t) => {
+test("what a search does not find in its seeds is unknown, and shown as such [long]", async (t) => {
   const { code, out } = await desk(t).type(
     ...["bugs", "--bug", "ballot-forgotten-in-a-crash", "--seeds", "1", "--no-swarm"],
   );

@@ -5,7 +5,7 @@ import { desk } from "./commands.test-helper.ts";
 
 const real = new URL("../scenarios/", import.meta.url);
 
-test("in a cut DynamoDB refuses the minority, Dynamo and Cassandra at ONE diverge, Cassandra at QUORUM does neither", async (t) => {
+test("in a cut DynamoDB refuses the minority, Dynamo and Cassandra at ONE diverge, Cassandra at QUORUM does neither [long]", async (t) => {
   const { code, out, err } = await desk(t)
     .with({ scenarios: real })
     .type(
@@ -78,7 +78,7 @@ test("a scenario about one database alone is refused, and the others are shown",
   t.notRegex(out, /^(hot-partition|dns-outage-of-2025) /m);
 });
 
-test("an index is behind its table, changes with its row, or is none", async (t) => {
+test("an index is behind its table, changes with its row, or is none [long]", async (t) => {
   const { out } = await desk(t)
     .with({ scenarios: real })
     .type(
@@ -114,7 +114,7 @@ test("a page, the same figures and how to see them again are left in a folder", 
   );
 });
 
-test("several seeds give means with intervals, and differences seed by seed", async (t) => {
+test("several seeds give means with intervals, and differences seed by seed [long]", async (t) => {
   const { out } = await desk(t)
     .with({ scenarios: real })
     .type("compare", "leader-crash", "--systems", "dynamodb,dynamo", "--seeds", "1..3", "--json");

@@ -29,7 +29,7 @@ test("what is written for other tools is judged as the history itself", async (t
   }
 });
 
-test("a broken history is broken in every format", async (t) => {
+test("a broken history is broken in every format [long]", async (t) => {
   const { type } = await deskWithRun(t, "strong-reads-through-failover");
   const checked = await type("check", "kept", "--json");
   t.is(checked.code, 1);
@@ -46,7 +46,7 @@ test("a broken history is broken in every format", async (t) => {
   t.deepEqual(new Set(cases.map(({ verdict }) => verdict)), new Set(["holds", "broken"]));
 });
 
-test("conditions are told as comparisons, and what cannot be told is counted", async (t) => {
+test("conditions are told as comparisons, and what cannot be told is counted [long]", async (t) => {
   const { type } = await deskWithRun(t, "conditional-writes");
   const { out, err } = await type("export", "kept", "--to", "jepsen-edn");
   t.regex(out, /:f :cas, :value \["[^"]+" \[\d+ \d+\]\]/);

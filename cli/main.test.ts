@@ -25,7 +25,7 @@ const quorate = (directory: string, ...words: readonly string[]): Promise<Ended>
 
 const emptyFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-main-"));
 
-test("another process gives the same fingerprint, and writes where it runs", async (t) => {
+test("another process gives the same fingerprint, and writes where it runs [long]", async (t) => {
   const directory = emptyFolder();
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const words = ["run", "leader-crash", "--seed", "7", "--json"];
@@ -41,7 +41,7 @@ test("another process gives the same fingerprint, and writes where it runs", asy
   t.true(report.startsWith("<!doctype html>"));
 });
 
-test("the process ends with the code of the command", async (t) => {
+test("the process ends with the code of the command [long]", async (t) => {
   const { code, out, err } = await quorate(tmpdir(), "run", "leader-crsh");
   t.is(code, 254);
   t.is(out, "");
@@ -69,7 +69,7 @@ test("a reader that leaves early, as head does, ends a trace without an error", 
   t.is(said, "");
 });
 
-test("a reader that is slow gets every line", async (t) => {
+test("a reader that is slow gets every line [long]", async (t) => {
   const { out, err, ended } = started(...trace);
   err.resume();
   let length = 0;

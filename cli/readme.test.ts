@@ -34,7 +34,7 @@ test.serial("every command of the README does what it says [long]", async (t) =>
   }
 });
 
-test.serial("the README's film is of the run that `npm start` makes", (t) => {
+test.serial("the README's film is of the run that `npm start` makes [long]", (t) => {
   const { recording } = runScenario(leaderZoneOutage, {
     seed: 7,
     changes: {},

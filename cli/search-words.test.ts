@@ -27,7 +27,7 @@ const typed: readonly (readonly [words: string, scenario: string])[] = [
   ["GSI lag", "index-lag"],
 ];
 
-test("scenarios are found by the words that people type", async (t) => {
+test("scenarios are found by the words that people type [long]", async (t) => {
   const names = async (...words: readonly string[]) => {
     const { out } = await desk(t)
       .with({ scenarios })
@@ -42,7 +42,7 @@ test("scenarios are found by the words that people type", async (t) => {
   }
 });
 
-test("every shipped scenario has a topic, and stands under it", async (t) => {
+test("every shipped scenario has a topic, and stands under it [long]", async (t) => {
   const { out } = await desk(t).with({ scenarios }).type("list");
   for (const title of Object.values(topics))
     t.true(out.includes(`\n${title}\n`) || out.startsWith(title));

@@ -9,7 +9,7 @@ const released = (name: string): string =>
   fileURLToPath(new URL(`released/${name}`, import.meta.url));
 const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
 
-test("runs and sweeps are listed, earlier versions' too, and what is stored later is added", async (t) => {
+test("runs and sweeps are listed, earlier versions' too, and what is stored later is added [long]", async (t) => {
   const { type, directory } = desk(t).with({ now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)) });
   const list = () => readFileSync(join(directory, "store/index.html"), "utf8");
   await type(...sweep);

@@ -12,7 +12,7 @@ const linesOf = (text: string) =>
     .slice(1)
     .map((line) => JSON.parse(line));
 
-test("a guided search is the same on any number of workers, and when it was interrupted", async (t) => {
+test("a guided search is the same on any number of workers, and when it was interrupted [long]", async (t) => {
   let now = 0;
   const { type, directory } = desk(t).with({ now: () => new Date((now += 400)) });
   const results = (folder: string): string =>

@@ -30,7 +30,7 @@ function killedHalfWay(directory: string, journal: string): Promise<NodeJS.Signa
   });
 }
 
-test("a sweep that is killed and started again gives the same file as one that was not", async (t) => {
+test("a sweep that is killed and started again gives the same file as one that was not [long]", async (t) => {
   t.timeout(300_000);
   const directory = mkdtempSync(join(tmpdir(), "quorate-resume-"));
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));

@@ -75,7 +75,7 @@ test("a crash of ours is a line like others, and its own exit code", async (t) =
   t.true(out.includes("✖ crash crashes: TypeError: a mistake of ours\n  in 2 runs: seeds 1, 2\n"));
 });
 
-test("a control run need break on some seed only, and is told of when it does on none", async (t) => {
+test("a control run need break on some seed only, and is told of when it does on none [long]", async (t) => {
   const { type, directory } = desk(t);
   await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1", "--out", "all");
   const lines = read(directory, "all/results.jsonl").trim().split("\n").slice(1);
@@ -94,7 +94,7 @@ test("a control run need break on some seed only, and is told of when it does on
   t.is((await type("sweep", "two-cases", ...words)).code, 0);
 });
 
-test("a sweep that stops at a failure has all before it and none behind, on any number of jobs", async (t) => {
+test("a sweep that stops at a failure has all before it and none behind, on any number of jobs [long]", async (t) => {
   const { type, directory } = desk(t);
   const words = [
     "sweep",
@@ -114,7 +114,7 @@ test("a sweep that stops at a failure has all before it and none behind, on any 
   t.false(existsSync(join(directory, "one/journal.jsonl")));
 });
 
-test("shards put together are, byte for byte, what one sweep would have written", async (t) => {
+test("shards put together are, byte for byte, what one sweep would have written [long]", async (t) => {
   const { type, directory } = desk(t);
   const words = ["sweep", "all-well", "two-cases", "--seeds", "1..3", "--jobs", "1"];
   await type(...words, "--out", "whole");

@@ -90,7 +90,7 @@ function tried(trial: Trial) {
   return { marks, broken: properties.filter(({ verdict }) => verdict === "broken") };
 }
 
-test("a group whose member is lost heals, and the lost one is given up when it comes back", (t) => {
+test("a group whose member is lost heals, and the lost one is given up when it comes back [long]", (t) => {
   const { marks, broken } = tried({ scrubbed: true });
   t.deepEqual(broken, []);
   for (const mark of ["log-replica-joined", "replica-healed", "replica-given-up"]) {

@@ -72,7 +72,7 @@ function wrongWith(faults: readonly FaultSpec[], seed: number): string[] {
     .map(({ name, reason }) => `${name}: ${reason}`);
 }
 
-test("a replica of a node that is too busy is built elsewhere, and then let go", (t) => {
+test("a replica of a node that is too busy is built elsewhere, and then let go [long]", (t) => {
   t.deepEqual(wrongWith([], 1), []);
 });
 

@@ -38,7 +38,7 @@ const files = readdirSync(fileURLToPath(new URL(".", import.meta.url)), { recurs
   .map((name) => `properties/${name}`)
   .filter((name) => name.endsWith(".ts") && !/\.(test|test-helper)\.ts$/.test(name));
 
-test("no check asks the protocol for its verdict", (t) => {
+test("no check asks the protocol for its verdict [long]", (t) => {
   const found = files.flatMap((file) =>
     [...sourceOf(file).imports.values()]
       .filter((place) => place.startsWith("sim/") && !judged.includes(place))

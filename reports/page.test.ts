@@ -8,7 +8,7 @@ import { sampleDrift, sampleNothing, sampleOutage } from "./sample-recording.ts"
 const outage = renderReport(sampleOutage(500));
 const drift = renderReport(sampleDrift("broken"));
 
-test("the same recording gives the same bytes", (t) => {
+test("the same recording gives the same bytes [long]", (t) => {
   t.is(renderReport(sampleOutage(500)), outage);
 });
 

@@ -44,7 +44,7 @@ const fingerprint = (scenario: Scenario, seed: number, mode: "fast" | "check"): 
   );
 
 for (const scenario of all) {
-  test(`${scenario.name} twice in one process is the same run, byte for byte`, (t) => {
+  test(`${scenario.name} twice in one process is the same run, byte for byte [long]`, (t) => {
     const first = fingerprint(shorter(scenario), 5, "fast");
     t.is(fingerprint(shorter(scenario), 5, "fast"), first);
     t.not(fingerprint(shorter(scenario), 6, "fast"), first);
@@ -52,7 +52,7 @@ for (const scenario of all) {
 }
 
 for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment]) {
-  test(`${scenario.name} in check mode is the same run as in fast mode`, (t) => {
+  test(`${scenario.name} in check mode is the same run as in fast mode [long]`, (t) => {
     const less: Scenario = {
       ...shorter(scenario),
       cases: scenario.cases.slice(0, 1),
@@ -61,7 +61,7 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
   });
 }
 
-test("leader-crash in another process is the same run", (t) => {
+test("leader-crash in another process is the same run [long]", (t) => {
   const code = `
     import { runScenario } from "./scenarios/run.ts";
     import scenario from "./scenarios/leader-crash.ts";

@@ -74,9 +74,20 @@ function caseLines(
   return `  ${name}: ${verdict}, ${events} events, ${numbers}`;
 }
 
+/** About one CPU second. */
+const maxQuickEvents = 100_000;
+
+function isLong(name: string): boolean {
+  const file = new URL(`./golden/${name}.txt`, here);
+  const counts = existsSync(file)
+    ? [...readFileSync(file, "utf8").matchAll(/, (\d+) events/g)]
+    : [];
+  return counts.reduce((sum, [, events]) => sum + Number(events), 0) > maxQuickEvents;
+}
+
 for (const name of scenarioNames) {
   test.serial(
-    `${name} gives its stored fingerprints and numbers, and its name is its file's`,
+    `${name} gives its stored fingerprints and numbers, and its name is its file's${isLong(name) ? " [long]" : ""}`,
     async (t) => {
       const module: { default: Scenario } = await import(`./${name}.ts`);
       const scenario = module.default;

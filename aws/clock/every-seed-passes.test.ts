@@ -38,7 +38,7 @@ test("a program that fails is told with its seed, the same twice, and has a page
   t.is((await fails())!.message, first!.message);
 });
 
-test("the cure passes on every seed, and so does a calm table", async (t) => {
+test("the cure passes on every seed, and so does a calm table [long]", async (t) => {
   await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50 });
   await everySeedPasses(readsBack(false), { tables: [orders], seeds: 50, calm: true });
   t.pass();

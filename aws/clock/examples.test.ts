@@ -10,7 +10,7 @@ const examples = fileURLToPath(new URL("../../docs/your-own-code/", import.meta.
 const files = readdirSync(examples).filter((name) => name.endsWith(".js"));
 
 for (const file of files.filter((name) => name.endsWith(".test.js"))) {
-  test.serial(`${file} finds its bug within 200 seeds, and the cure passes`, (t) => {
+  test.serial(`${file} finds its bug within 200 seeds, and the cure passes [long]`, (t) => {
     const { directory, run } = consumer(t);
     for (const each of files) copyFileSync(join(examples, each), join(directory, each));
     const { status, printed } = run(file);

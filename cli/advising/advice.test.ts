@@ -7,7 +7,7 @@ const scenarios = new URL("../../scenarios/", import.meta.url);
 
 const load = ["--seed", "1", "--wcu", "5", "--rate", "30/s", "--writes", "1", "--length", "6s"];
 
-test("each cure was tried on the same load, and its line runs it again", async (t) => {
+test("each cure was tried on the same load, and its line runs it again [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const { code, out } = await type("advise", ...load, "--json");
   t.is(code, 0);
@@ -23,7 +23,7 @@ test("each cure was tried on the same load, and its line runs it again", async (
   t.is(requests.value * requestsServed.value, onDemand.served);
 });
 
-test("a run can be asked for advice at its end, and afterwards", async (t) => {
+test("a run can be asked for advice at its end, and afterwards [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const during = await type("run", "my-table", ...load, "--out", "here", "--advise");
   t.regex(during.out, /\nwhat would help\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);

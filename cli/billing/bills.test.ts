@@ -50,7 +50,7 @@ test("a bill is of one seed", async (t) => {
   t.regex(err, /--bill/);
 });
 
-test("the bill of a table with an index and a stream has what the run's own figures say", (t) => {
+test("the bill of a table with an index and a stream has what the run's own figures say [long]", (t) => {
   const capacity = { mode: "provisioned", read: 400, write: 400 } as const;
   const scenario = myTable.about!({
     name: "orders",

@@ -34,7 +34,7 @@ test("what says no such quantity gets a sentence with one that does", async (t) 
   }
 });
 
-test("a run under a told load says so, and is run again by what it prints", async (t) => {
+test("a run under a told load says so, and is run again by what it prints [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--length", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...load, "--json", "--out", "here");
@@ -88,7 +88,7 @@ test("a table whose load asks for transactions has them", async (t) => {
   t.is(requestsServed.value, 1);
 });
 
-test("clients of a global table may be in all of its Regions, and only of one", async (t) => {
+test("clients of a global table may be in all of its Regions, and only of one [long]", async (t) => {
   const { type, directory } = desk(t).with({ scenarios });
   const files = new URL("../../docs/example", import.meta.url);
   cpSync(files, join(directory, "docs"), { recursive: true });
@@ -120,7 +120,7 @@ test("a scenario whose load is not one says which is", async (t) => {
   t.regex(err, /tenants with loads of their own.*expected a scenario such as my-table/);
 });
 
-test("flags say of a table what no file does, and its indexes follow its mode", async (t) => {
+test("flags say of a table what no file does, and its indexes follow its mode [long]", async (t) => {
   const { type, directory } = desk(t).with({ scenarios });
   const table = {
     TableName: "orders",
@@ -178,7 +178,7 @@ test("--sdk says whose retries clients have", async (t) => {
   t.regex(err, /"jave": expected one of javascript, java, botocore-1\.43; the nearest is java\n$/);
 });
 
-test("items have the size that was told, with keys and attributes", async (t) => {
+test("items have the size that was told, with keys and attributes [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const words = ["--rate", "50/s", "--writes", "1", "--length", "2s", "--item-bytes", "1KB"];
   for (const sorts of ["20", "time", "random"]) {
@@ -249,7 +249,7 @@ test("who is told what the item is need not read it before the next try", async 
   t.true(told < 0.9 * blind, `${told} and ${blind}`);
 });
 
-test("a function that waits for its batches to fill is called less often", async (t) => {
+test("a function that waits for its batches to fill is called less often [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "100/s", "--writes", "1", "--json"];
   const measuresWith = async (mapping: string) => {
@@ -264,7 +264,7 @@ test("a function that waits for its batches to fill is called less often", async
   t.is((await type(...words, ...lanes)).code, 0);
 });
 
-test("callers who still write when a run ends do not make its replicas differ", async (t) => {
+test("callers who still write when a run ends do not make its replicas differ [long]", async (t) => {
   const { type } = desk(t).with({ scenarios });
   // These retries wait up to 25 s, and two of them come 3 ms before the end.
   const load = ["--wcu", "20", "--rate", "40/s:20s", "--writes", "1", "--sdk", "botocore-1.43"];

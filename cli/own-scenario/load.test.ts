@@ -45,7 +45,7 @@ test("a file's scenario runs, is kept, and is replayed by what its run says", as
   t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
 });
 
-test("workers of a sweep load it, and what breaks is shrunk", async (t) => {
+test("workers of a sweep load it, and what breaks is shrunk [long]", async (t) => {
   const { type, directory } = lab(t, { "mine.mjs": mine });
   const flags = ["--bug", "ack-before-quorum"];
   const swept = await type("sweep", "./mine.mjs", "--seeds", "1..2", "--jobs", "2", ...flags);

@@ -12,7 +12,7 @@ function lab(t: ExecutionContext) {
   return { directory, run, at: desk(t).with({ directory }) };
 }
 
-test("the manual's protocol loses a write, is mended, and conforms", async (t) => {
+test("the manual's protocol loses a write, is mended, and conforms [long]", async (t) => {
   const { directory, run, at } = lab(t);
   const page = readFileSync(new URL("../../docs/your-own-protocol.md", import.meta.url), "utf8");
   const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
@@ -24,7 +24,7 @@ test("the manual's protocol loses a write, is mended, and conforms", async (t) =
   t.regex(printed, /# pass 1\n/);
 });
 
-test("a new protocol runs, conforms, and is never written over", async (t) => {
+test("a new protocol runs, conforms, and is never written over [long]", async (t) => {
   const { directory, run, at } = lab(t);
   const file = join(directory, "mine.mjs");
   t.is((await at.type("new", "protocol", "mine.mjs")).code, 0);
@@ -41,7 +41,7 @@ test("a new protocol runs, conforms, and is never written over", async (t) => {
   t.is(readFileSync(file, "utf8"), "// my work\n");
 });
 
-test("a protocol that answers too early is told so", async (t) => {
+test("a protocol that answers too early is told so [long]", async (t) => {
   const { directory, run, at } = lab(t);
   await at.type("new", "protocol", "mine.mjs");
   const file = join(directory, "mine.mjs");

@@ -16,7 +16,7 @@ async function begun(t: ExecutionContext, file: string) {
 }
 
 for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
-  test(`a new scenario in ${file} runs, with a report`, async (t) => {
+  test(`a new scenario in ${file} runs, with a report [long]`, async (t) => {
     const { directory, type, path } = await begun(t, file);
     const { code, out, err } = await type("run", path, "--seed", "1", "--out", "here");
     t.is(code, 0, err + out);
@@ -25,7 +25,7 @@ for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
   });
 }
 
-test("it takes a log of the user's, flags of a load, and is swept and shrunk", async (t) => {
+test("it takes a log of the user's, flags of a load, and is swept and shrunk [long]", async (t) => {
   const { directory, type, path } = await begun(t, "mine.mjs");
   const times = Array.from({ length: 60 }, (_, line) => `${line / 20},PutItem,key-${line % 7},500`);
   writeFileSync(join(directory, "log.csv"), ["time,operation,key,bytes", ...times, ""].join("\n"));

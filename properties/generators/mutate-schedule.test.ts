@@ -22,7 +22,7 @@ function descendants(seed: number, count: number): readonly FaultSpec[][] {
   return line;
 }
 
-test("however often it is changed, a schedule keeps the rules of those that are drawn", (t) => {
+test("however often it is changed, a schedule keeps the rules of those that are drawn [long]", (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
   for (let seed = 1; seed <= 30; seed += 1) {
     for (const schedule of descendants(seed, 12)) {

@@ -75,7 +75,7 @@ const strongly = ({ operations }: History): History => ({
   ),
 });
 
-test("a right history without positions breaks nothing", (t) => {
+test("a right history without positions breaks nothing [long]", (t) => {
   const random = streamsOf(1)("right");
   for (let round = 0; round < 1_000; round += 1) {
     const right = drawn(random, false);
@@ -90,7 +90,7 @@ test("a right history without positions breaks nothing", (t) => {
   }
 });
 
-test("what positions show to be broken never holds without them, and values show some of it", (t) => {
+test("what positions show to be broken never holds without them, and values show some of it [long]", (t) => {
   const random = streamsOf(2)("stale");
   const count = { broken: 0, told: 0 };
   for (let round = 0; round < 1_000; round += 1) {

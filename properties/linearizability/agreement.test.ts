@@ -9,7 +9,7 @@ import { replay } from "./replay.ts";
 
 const rounds = 8_000;
 
-test(`the quick check agrees with trying every order on ${rounds} random histories`, (t) => {
+test(`the quick check agrees with trying every order on ${rounds} random histories [long]`, (t) => {
   const random = streamsOf(20_220_711)("agreement");
   const count = { holds: 0, broken: 0, open: 0, conditional: 0, refused: 0 };
   for (let round = 0; round < rounds; round += 1) {

@@ -15,7 +15,7 @@ const rounds = 2_500;
 /** The weakest has no definition in terms of orders of commits. */
 const compared = transactionModels.filter((model) => model !== "read-uncommitted");
 
-test(`lists are judged as trying every order judges them, ${rounds} times`, (t) => {
+test(`lists are judged as trying every order judges them, ${rounds} times [long]`, (t) => {
   compare(t, "lists", false, ({ lists, bareLists }) => [checkListAppend(lists), bareLists]);
 });
 

@@ -58,7 +58,7 @@ test("the copies of the item are those of the writes that are shown", (t) => {
   t.is(last("storage-a", crash.steps.at(-1)!.until), before, "it is down");
 });
 
-test("a zone's outage makes a film too, and the same one each time", (t) => {
+test("a zone's outage makes a film too, and the same one each time [long]", (t) => {
   const film = filmOf(leaderZoneOutage);
   t.regex(film.steps[1]!.text, /^Zone a goes dark/);
   t.deepEqual(filmOf(leaderZoneOutage), film);
@@ -109,7 +109,7 @@ test("text of users stays text in a film", (t) => {
   t.is(markup.match(/<\/style>/g)?.length, 1);
 });
 
-test("a write is followed to its index, by way of everybody who takes it there", (t) => {
+test("a write is followed to its index, by way of everybody who takes it there [long]", (t) => {
   const film = filmOf(indexLag);
   t.deepEqual(
     film.steps.map(({ name }) => name),

@@ -8,7 +8,7 @@ import { type SeedRunner, seedBySeed } from "./search.ts";
 const seeds = Array.from({ length: 12 }, (_, index) => 100_001 + index);
 const findsIn = (run: SeedRunner): boolean => seeds.some((seed) => run(seed).broken.length > 0);
 
-test("a guided search finds what random faults of the same seeds do not show", (t) => {
+test("a guided search finds what random faults of the same seeds do not show [long]", (t) => {
   const bug = bugsOfAGroup.find(({ name }) => name === "elect-without-catching-up")!;
   const scenario = withBug(bug, bug.underRandomFaults!());
   t.false(findsIn(seedBySeed(scenario, bug.caughtBy.name)));

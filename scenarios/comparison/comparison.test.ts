@@ -115,7 +115,7 @@ test("whoever reads before it writes waits to write while its read has no answer
   t.is(outage([unknown, read], true), undefined);
 });
 
-test("faults reach the counterparts of the machines that they name", async (t) => {
+test("faults reach the counterparts of the machines that they name [long]", async (t) => {
   const contenders = await Promise.all(
     listedSystems
       .filter(({ name }) => name === "dynamodb" || name === "dynamo")

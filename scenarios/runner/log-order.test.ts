@@ -24,7 +24,7 @@ test("both judges of linearizability look at every operation, and agree", (t) =>
   );
 });
 
-test("what transactions wrote is found in the log, whoever finished them", (t) => {
+test("what transactions wrote is found in the log, whoever finished them [long]", (t) => {
   const [first] = dyingCoordinators.cases;
   const { cases } = record({ ...dyingCoordinators, cases: [first!] });
   const { finding, isComplete } = judgedInTheLog(cases[0]!);

@@ -52,7 +52,7 @@ test("who finds nothing where an item was deleted has missed nothing", (t) => {
   t.is(measures.staleShare?.value, 0);
 });
 
-test("a log that is cut short after every few writes has still shown where each of them was", (t) => {
+test("a log that is cut short after every few writes has still shown where each of them was [long]", (t) => {
   const changes = { checkpointEvery: "50", retainedRecords: "5" };
   for (const seed of [4, 9, 10, 51]) {
     const { result } = runScenario(anyWeather, { ...plain, seed, changes }).recording;

@@ -44,7 +44,7 @@ test("stored items are in every partition, and outlive its changes", (t) => {
   t.is(cases[0]!.measures.writeUnits?.value, 1_000);
 });
 
-test("a table has served its log before, and serves it again", (t) => {
+test("a table has served its log before, and serves it again [long]", (t) => {
   const lines = Array.from({ length: 12_000 }, (_, at) => {
     return `${at / 6_000},PutItem,user-${at},100,`;
   });

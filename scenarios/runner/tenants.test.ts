@@ -66,7 +66,7 @@ const verdicts = ({ result }: ReturnType<typeof run>) =>
 const of = (operations: readonly Operation[], name: string, phase: "load" | "audit" = "load") =>
   operations.filter((operation) => operation.tenant === name && operation.phase === phase);
 
-test("queries of time-sortable and of random ids, and scans, agree with what was written", (t) => {
+test("queries of time-sortable and of random ids, and scans, agree with what was written [long]", (t) => {
   const mix = { put: 0.6, get: 0.1, update: 0.05, query: 0.2, scan: 0.02 };
   const done = run([
     tenant("shop", { mix, sort: timeSortable, table: "orders" }),

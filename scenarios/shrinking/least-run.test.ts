@@ -7,7 +7,7 @@ const changes = { bug: "ack-before-quorum", heartbeat: "300ms" };
 const soon = { ...shortCut, cases: shortCut.cases.slice(0, 1) };
 const { result } = runScenario(soon, { seed: 3, changes, mode: "fast", record: false }).recording;
 
-test("a failure is told by what it takes, what contradicts what, and the nearest run that passes", (t) => {
+test("a failure is told by what it takes, what contradicts what, and the nearest run that passes [long]", (t) => {
   const why = leastRun(soon, result, { changes, budget: 300_000 })!;
   t.is(why.property, "linearizable", "what clients saw comes first");
   t.true(why.isLeast && why.requests.length < 4 && why.before.operations > 50);

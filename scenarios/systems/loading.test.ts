@@ -34,7 +34,7 @@ for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>
   });
 }
 
-test("a scenario loads the systems of its cases alone", async (t) => {
+test("a scenario loads the systems of its cases alone [long]", async (t) => {
   const names = readdirSync(fileURLToPath(scenarios)).filter((file) => /^[a-z-]+\.ts$/.test(file));
   let checked = 0;
   for (const name of names) {

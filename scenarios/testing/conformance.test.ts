@@ -46,7 +46,7 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
 };
 
 for (const [name, [system, options]] of Object.entries(systems)) {
-  test(`${name} conforms`, (t) => {
+  test(`${name} conforms [long]`, (t) => {
     for (const { name: asked, verdict, reason } of conformanceOf(system, options)) {
       t.is(verdict, "holds", `${asked}: ${reason}`);
     }

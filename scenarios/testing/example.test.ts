@@ -8,7 +8,7 @@ import { consumer } from "./consumer.test-helper.ts";
 
 const example = fileURLToPath(new URL("../../docs/example/", import.meta.url));
 
-test("the example project passes all of its tests", (t) => {
+test("the example project passes all of its tests [long]", (t) => {
   const { directory, run } = consumer(t);
   const files = readdirSync(example).filter((name) => name.endsWith(".test.js"));
   t.deepEqual(files, ["generated.test.js", "own-scenario.test.js", "ready-made.test.js"]);

@@ -36,7 +36,7 @@ test("a topology has a client somewhere, and no more of them in a zone than aske
   }
 });
 
-test("random faults are of the scenario's machines, and leave a last copy unless asked", (t) => {
+test("random faults are of the scenario's machines, and leave a last copy unless asked [long]", (t) => {
   const schedules = fc.sample(randomFaults(minorityCut, { intensity: 5 }), {
     numRuns: 40,
     seed: 1,

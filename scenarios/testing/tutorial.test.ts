@@ -10,7 +10,7 @@ const page = ["property-testing", "fuzzing"]
   .join("\n");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
-test("every block of the tutorial is a test that passes", (t) => {
+test("every block of the tutorial is a test that passes [long]", (t) => {
   t.is(blocks.length, 5);
   const { directory, run } = consumer(t);
   for (const [index, code] of blocks.entries()) {
@@ -24,13 +24,13 @@ test("every block of the tutorial is a test that passes", (t) => {
   t.regex(printed, /# fail 0\n/);
 });
 
-test("whatever the tutorial's table of arbitraries names is there", async (t) => {
+test("whatever the tutorial's table of arbitraries names is there [long]", async (t) => {
   const api: Readonly<Record<string, unknown>> = { ...(await import("./api.ts")) };
   const rows = [...page.matchAll(/^\| `(\w+)\(/gm)].map(([, name = ""]) => name);
   t.true(rows.length >= 7);
   for (const name of rows) t.is(typeof api[name], "function", name);
 });
 
-test("the first property gives nothing back, as the types of node:test, vitest and jest demand", (t) => {
+test("the first property gives nothing back, as the types of node:test, vitest and jest demand [long]", (t) => {
   t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

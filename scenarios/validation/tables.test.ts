@@ -6,7 +6,7 @@ import { validate } from "./validate.ts";
 const fewer = 5;
 
 for (const table of tables) {
-  test(`${table.name}: a fifth of the samples comes near every published figure`, (t) => {
+  test(`${table.name}: a fifth of the samples comes near every published figure [long]`, (t) => {
     const rows = rowsOf(table).map((row) => ({ ...row, samples: Math.ceil(row.samples / fewer) }));
     const judged = validate({ seed: 1, rows });
     t.true(judged.length > 0);

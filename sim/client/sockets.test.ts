@@ -20,7 +20,7 @@ function reads(sockets: string) {
   };
 }
 
-test("who has fewer connections than requests under way waits for one, and is served all the same", (t) => {
+test("who has fewer connections than requests under way waits for one, and is served all the same [long]", (t) => {
   const [few, enough, any] = [reads("3"), reads("50"), reads("0")];
   t.is(few.served, 1);
   t.true(few.waited > 500, `${few.waited} waited`);

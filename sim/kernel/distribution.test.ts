@@ -76,7 +76,7 @@ test("ten thousand neighbouring draws never step back: a sampler is a quantile f
   }
 });
 
-test("tails are right in large samples: p99.9 and p99.99 within 1 %", (t) => {
+test("tails are right in large samples: p99.9 and p99.99 within 1 % [long]", (t) => {
   for (const distribution of [smooth.exponential, smooth.lognormal]) {
     const values = drawn(distribution, 4_000_000);
     for (const p of [0.5, 0.99, 0.999, 0.9999]) {

@@ -59,7 +59,7 @@ test("get-metric-data and the console's CSV have several side by side", (t) => {
   t.is(lines.filter((line) => line.includes(",put,")).length, 6);
 });
 
-test("a run replays what metrics stand for, over keys that are told", async (t) => {
+test("a run replays what metrics stand for, over keys that are told [long]", async (t) => {
   const scenarios = new URL("../../../scenarios/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   const rows = ["Label,ConsumedWriteCapacityUnits", "2026-05-04 10:00,300", "2026-05-04 10:01,0"];

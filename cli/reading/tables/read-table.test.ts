@@ -217,7 +217,7 @@ test("a file that describes no table is named by its kind", (t) => {
   }
 });
 
-test("a run keeps its table, and can be repeated without the file", async (t) => {
+test("a run keeps its table, and can be repeated without the file [long]", async (t) => {
   const scenarios = new URL("../../../scenarios/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
@@ -234,7 +234,7 @@ test("a run keeps its table, and can be repeated without the file", async (t) =>
   t.regex(err, /orders.yaml describes no table/);
 });
 
-test("a failure of a described table shrinks to a file that has the table", async (t) => {
+test("a failure of a described table shrinks to a file that has the table [long]", async (t) => {
   const scenarios = new URL("../../../scenarios/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);

@@ -33,7 +33,7 @@ for (const bug of bugsOfAFleet) {
     t.true(caught, `seed ${first}`);
   });
 
-  test(`without ${name} nothing breaks in the same scenario`, (t) => {
+  test(`without ${name} nothing breaks in the same scenario [long]`, (t) => {
     t.deepEqual(runReproduction(reproductionOf(bug, false), caughtBy.name, first).broken, []);
   });
 }

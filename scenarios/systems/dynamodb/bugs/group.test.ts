@@ -34,7 +34,7 @@ for (const bug of bugsOfAGroup) {
   const { catches = "" } = rows.get(name) ?? {};
   const first = catches.indexOf("1") + 1;
 
-  test(`${name} is caught by ${caughtBy.name}: ${statement}`, (t) => {
+  test(`${name} is caught by ${caughtBy.name}: ${statement} [long]`, (t) => {
     t.is(rows.get(name)?.caughtBy, caughtBy.name);
     const scenario = reproductionOf(bug, true);
     const seeds = new Set([first, ...Array.from({ length: again }, (_, index) => index + 1)]);

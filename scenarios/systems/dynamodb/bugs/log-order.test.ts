@@ -24,7 +24,7 @@ const isCaught = (name: string, isOn: boolean, seed: number, property: typeof li
 };
 
 for (const [bug, seed] of Object.entries(seeds)) {
-  test(`${bug} breaks the log's own order, and without it the order is legal`, (t) => {
+  test(`${bug} breaks the log's own order, and without it the order is legal [long]`, (t) => {
     t.true(isCaught(bug, true, seed, linearizableInTheLog));
     t.true(isCaught(bug, true, seed, linearizable));
     t.false(isCaught(bug, false, seed, linearizableInTheLog));

@@ -24,7 +24,7 @@ function run(table: Partial<DescribedTable>, rate: readonly [from: number, lengt
   return { value, verdict: recording.result.verdict, usage: first!.usage! };
 }
 
-test("a table that is asked for more than it has is raised step by step, and lowered when that is over", (t) => {
+test("a table that is asked for more than it has is raised step by step, and lowered when that is over [long]", (t) => {
   const write = { least: 2, most: 25 };
   const capacity = { mode: "provisioned", read: 5, write: 2, scaling: { write } } as const;
   const { value, verdict, usage } = run({ capacity }, [
@@ -39,7 +39,7 @@ test("a table that is asked for more than it has is raised step by step, and low
   t.true(usage.capacity.write > 3 && usage.capacity.write < 12, `${usage.capacity.write} bought`);
 });
 
-test("a table that is switched to on demand serves what it refused before", (t) => {
+test("a table that is switched to on demand serves what it refused before [long]", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const updates = [{ at: seconds(40), onDemand: true }] as const;
   const before = run({ capacity }, [[20, 60]]).value("requestsServed")!;

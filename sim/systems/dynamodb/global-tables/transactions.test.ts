@@ -61,7 +61,7 @@ function run(us: Partial<Mix>, eu: Partial<Mix>, keys: number, seed = 1) {
   return { broken: broken.map(({ name, reason }) => `${name}: ${reason}`), operations };
 }
 
-test("two Regions with transactions on the same items come to hold the same ones", (t) => {
+test("two Regions with transactions on the same items come to hold the same ones [long]", (t) => {
   const mix = { transactWrite: 0.5, put: 0.2, delete: 0.2, transactGet: 0.1 };
   for (const seed of [1, 2]) {
     const { broken, operations } = run(mix, mix, 10, seed);

@@ -11,7 +11,7 @@ import { runSplit, soon } from "./splitting.test-helper.ts";
 const told = [soon(1_000, "8")];
 const short = { told, perSecond: 600, duration: seconds(3) } satisfies SplitTrial;
 
-test("a partition splits under load, in three generations, and nothing is lost or stale", (t) => {
+test("a partition splits under load, in three generations, and nothing is lost or stale [long]", (t) => {
   const generations = [soon(1_000, "8"), soon(2_000, "4"), soon(2_500, "c", "orders.1")];
   const { broken, result } = runSplit(
     { told: generations, splits: 3, duration: seconds(4) },
@@ -36,7 +36,7 @@ const moments = [300, 700, 900, 1_100, 1_400, 1_800, 2_200, 3_000, 20_500, 22_50
 
 for (const machine of ["storage-a-1", "storage-b-1"]) {
   const who = machine === "storage-a-1" ? "the leader's machine" : "a follower's machine";
-  test(`${who} may crash at any moment around a split`, (t) => {
+  test(`${who} may crash at any moment around a split [long]`, (t) => {
     for (const [index, moment] of moments.entries()) {
       const from = us(1_000_000 + moment);
       const faults = [crash({ machine, from, until: us(from + 1_200_000) })];
@@ -46,7 +46,7 @@ for (const machine of ["storage-a-1", "storage-b-1"]) {
   });
 }
 
-test("all three machines may crash right after a split: it is made once", (t) => {
+test("all three machines may crash right after a split: it is made once [long]", (t) => {
   const faults = ["a", "b", "c"].map((zone) =>
     crash({ machine: `storage-${zone}-1`, from: us(1_002_500), until: ms(1_600) }),
   );
@@ -59,7 +59,7 @@ test("a leader that is paused across the split of its successor serves nothing t
   t.deepEqual(runSplit({ ...short, told: orders, faults, duration: seconds(7) }, 3).broken, []);
 });
 
-test("a member that a full copy takes past the split hosts the child all the same", (t) => {
+test("a member that a full copy takes past the split hosts the child all the same [long]", (t) => {
   const sides = [["storage-c-1"], ["storage-a-1", "storage-b-1"]];
   const faults = [
     cut({ groups: sides, from: ms(500), until: seconds(4) }),

@@ -9,6 +9,8 @@ interface Replicated extends Pick<FinalProperty, "name" | "source"> {
   readonly primaries: (world: World) => readonly string[];
   /** What each keeper has of each key, as texts. */
   readonly copiesOf: (world: World) => ReadonlyMap<string, readonly string[]>;
+  /** The machines that hold the copies, in the order of `copiesOf`. */
+  readonly machines?: (world: World) => readonly string[];
 }
 
 /** A store that copies one server to others has one primary again after a fault, and nobody differs from it. */
@@ -17,6 +19,7 @@ export const onePrimaryOneCopy = ({
   kept,
   primaries,
   copiesOf,
+  machines,
   ...about
 }: Replicated): FinalProperty => ({
   kind: "final",
@@ -27,16 +30,23 @@ export const onePrimaryOneCopy = ({
   judge(world) {
     const copies = copiesOf(world);
     const checked = copies.size;
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nothing was ever written" };
+
     const broken = (reason: string) => ({ verdict: "broken", checked, reason }) as const;
     const leading = primaries(world);
     if (leading.length !== 1) {
-      const who = leading.join(", ") || "nobody";
-      return broken(`${counted(leading.length, "primary", "primaries")}: ${who}`);
+      return broken(
+        leading.length === 0
+          ? "there is no primary"
+          : `${leading.join(" and ")} are primaries at the same time`,
+      );
     }
+    if (checked === 0) return { verdict: "unknown", checked, reason: `no ${kept} is stored` };
+    const name = (index: number): string => machines?.(world)[index] ?? `copy ${index + 1}`;
     for (const [key, texts] of copies) {
-      const other = texts.find((text) => text !== texts[0]);
-      if (other !== undefined) return broken(`${key} is ${texts[0]} here and ${other} there`);
+      const other = texts.findIndex((text) => text !== texts[0]);
+      if (other !== -1) {
+        return broken(`${key} is ${texts[0]} on ${name(0)} but ${texts[other]} on ${name(other)}`);
+      }
     }
     const reason = `all ${keepers} have the same ${counted(checked, kept)}`;
     return { verdict: "holds", checked, reason };

@@ -51,11 +51,11 @@ export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
   };
 }
 
-const reads: ReadonlySet<string> = new Set(["get", "transact-get"]);
+const reads: ReadonlySet<string> = new Set(["get", "query", "scan", "transact-get"]);
 
 const none: readonly Acknowledged[] = [];
 
-function concernOf(
+export function concernOf(
   request: Asked,
   { setup: { config, members } }: Readonly<MemberState>,
 ): Acknowledged["concern"] | undefined {
@@ -65,6 +65,8 @@ function concernOf(
   }
   switch (request.kind) {
     case "get":
+    case "query":
+    case "scan":
       if (request.consistency === "strong") return config.strongReads;
       if (request.consistency === "eventual") return config.eventualReads;
       return request.consistency as ReadConcern;

@@ -1,10 +1,16 @@
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
 import { recordMongodb } from "./figures.ts";
+import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
+import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
+import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
 import { mongodbMajorityStays } from "./invariants/mongodb-majority-stays.ts";
 import { mongodbOnePrimaryATerm } from "./invariants/mongodb-one-primary-a-term.ts";
 import { mongodbPrimaryReachesAMajority } from "./invariants/mongodb-primary-reaches-a-majority.ts";
 import { mongodbPriority0NeverLeads } from "./invariants/mongodb-priority-0-never-leads.ts";
+import { mongodbResponsesMatchOplog } from "./invariants/mongodb-responses-match-oplog.ts";
+import { mongodbSessionsAreCausal } from "./invariants/mongodb-sessions-are-causal.ts";
+import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.ts";
 import { mongodbWritesReachTheirConcern } from "./invariants/mongodb-writes-reach-their-concern.ts";
 import * as pictures from "./pictures.ts";
 
@@ -16,7 +22,14 @@ export const mongodbChecks: SystemChecks = {
     mongodbOnePrimaryATerm,
     mongodbPriority0NeverLeads,
     mongodbPrimaryReachesAMajority,
+    mongodbVotesAreBinding,
+    mongodbCommitPointIsSafe,
+    mongodbDocumentsMatchOplog,
+    mongodbResponsesMatchOplog,
+    mongodbSessionsAreCausal,
   ],
+  guarantees: mongodbGuarantees,
+  timing: mongodbTiming,
   recorders: () => [recordMongodb()],
   copies: copiesOf,
   headline: {

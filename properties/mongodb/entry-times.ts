@@ -20,3 +20,7 @@ export const setName = ({ setup: { cluster } }: Pick<MemberState, "setup">): str
 
 export const opTimeText = (time: number): string =>
   `${Math.floor(time / positions)}.${time % positions}`;
+
+export const termPart = (time: number): number => Math.floor(time / positions);
+
+export const positionPart = (time: number): number => time % positions;

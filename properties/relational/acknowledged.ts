@@ -24,11 +24,13 @@ export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
     // Its client no longer waits for standbys.
     if (event?.kind === "message" && event.message.kind === "cancel") {
       const { request } = event.message;
-      if (asked.has(request)) asked.set(request, "local");
+      const isCancelable =
+        who.state.setup.config.engine === "postgresql" && asked.get(request) !== "off";
+      if (isCancelable && asked.has(request)) asked.set(request, "local");
     }
     if (event?.kind === "message" && event.message.kind === "ask") {
       const { request } = event.message;
-      if (writing.has(request.kind)) {
+      if (writing.has(request.kind) && !asked.has(request.request)) {
         const named = "consistency" in request ? request.consistency : undefined;
         const usual = who.state.setup.config.synchronousCommit;
         asked.set(request.request, (named as CommitLevel | undefined) ?? usual);

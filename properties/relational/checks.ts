@@ -2,10 +2,15 @@ import { counted } from "../../sim/parts/counted.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
 import { recordRelational } from "./figures.ts";
+import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
 import { relationalCommitsReachTheirLevel } from "./invariants/relational-commits-reach-their-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
+import { relationalLockWaitsEnd } from "./invariants/relational-lock-waits-end.ts";
 import { relationalNewestPrimaryAnswers } from "./invariants/relational-newest-primary-answers.ts";
 import { relationalOnePrimaryATimeline } from "./invariants/relational-one-primary-a-timeline.ts";
+import { relationalPromotionsAreSafe } from "./invariants/relational-promotions-are-safe.ts";
+import { relationalResponsesMatchLog } from "./invariants/relational-responses-match-log.ts";
+import { relationalStandbysReportTruthfully } from "./invariants/relational-standbys-report-truthfully.ts";
 import { relationalSynchronousCommitsStay } from "./invariants/relational-synchronous-commits-stay.ts";
 import * as pictures from "./pictures.ts";
 
@@ -17,7 +22,13 @@ export const relationalChecks: SystemChecks = {
     relationalOnePrimaryATimeline,
     relationalNewestPrimaryAnswers,
     relationalIndexesNeverLag,
+    relationalPromotionsAreSafe,
+    relationalStandbysReportTruthfully,
+    relationalResponsesMatchLog,
+    relationalLockWaitsEnd,
   ],
+  guarantees: relationalGuarantees,
+  timing: relationalTiming,
   recorders: () => [recordRelational()],
   copies: copiesOf,
   headline: {

@@ -17,6 +17,10 @@ const ofSet = (name: string) =>
       (setsOf(world).get(name) ?? [])
         .filter(({ state }) => state.leading?.isWritable === true)
         .map(({ address }) => address),
+    machines: (world) =>
+      (setsOf(world).get(name) ?? [])
+        .filter(({ state }) => !state.spec.isArbiter)
+        .map(({ address }) => address),
     copiesOf: (world) => copiesIn(setsOf(world).get(name) ?? []),
   });
 

@@ -1,46 +1,56 @@
 import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
 import type { Invariant } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
 import { type EntryName, entryName, opTimeText, timeOf } from "../entry-times.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 
 export const mongodbMajorityStays: Invariant = {
   kind: "invariant",
   name: "mongodb-majority-stays",
   statement:
-    "No member rolls back a write that a client was told a majority has, be it as its writer or as a reader.",
+    "A write that was acknowledged or read with concern majority is never rolled back, and every later primary has it.",
   source: "MongoDB's manual, rollbacks during replica set failover, and read concern majority",
   watches: [member],
-  // Where all are content with less.
+  // A workload may use only weaker concerns.
   onOccasion: true,
-
-  watch() {
-    let checked = 0;
+  watch(world) {
     const acknowledged = readAcknowledged();
-    const final = new Set<EntryName>();
-    return {
-      get checked() {
-        return checked;
-      },
-      after(step) {
-        const { effects, who } = step.by(member)!;
-        const { state } = who;
-        for (const { concern, at } of acknowledged(step)) {
-          if (!finalConcerns.has(concern) || at === 0) continue;
-          checked += 1;
-          final.add(entryName(state, at));
+    const updateTree = trackOplogs(world);
+    const all = new Set<EntryName>();
+    /** By replica set: the newest such write, and the term in which its client received the response. */
+    const newest = new Map<OplogTree, { readonly at: number; readonly term: number }>();
+    return countingWatcher((step, count) => {
+      const { effects, who } = step.by(member)!;
+      const { address, state } = who;
+      const tree = updateTree(who);
+      for (const { concern, at } of acknowledged(step)) {
+        if (!finalConcerns.has(concern) || at === 0) continue;
+        count();
+        all.add(entryName(state, at));
+        const known = newest.get(tree)?.at ?? 0;
+        if (tree.lacksDurable(Math.max(at, known), Math.min(at, known))) {
+          return `${address} reported ${opTimeText(at)} as majority-committed, but no oplog has both it and the majority-committed ${opTimeText(known)}`;
         }
-        for (const effect of effects) {
-          if (effect.kind !== "persist" || effect.record.kind !== "undone") continue;
-          const lost = effect.record.entries.find((entry) =>
-            final.has(entryName(state, timeOf(entry))),
-          );
-          if (lost !== undefined) {
-            return `${who.address} undoes ${opTimeText(timeOf(lost))}, of which a client was told that a majority has it`;
-          }
+        if (at > known) newest.set(tree, { at, term: state.term });
+      }
+      const final = newest.get(tree);
+      if (final === undefined) return undefined;
+      const isLaterPrimary = state.leading?.isWritable === true && state.term > final.term;
+      if (isLaterPrimary && tree.lacksDurable(state.last, final.at)) {
+        return `${address} is the primary of term ${state.term} but lacks ${opTimeText(final.at)}, which a client saw as majority-committed`;
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "persist" || effect.record.kind !== "undone") continue;
+        const lost = effect.record.entries
+          .map(timeOf)
+          .find((at) => all.has(entryName(state, at)) && tree.lacksDurable(state.last, at));
+        if (lost !== undefined) {
+          return `${address} rolled back ${opTimeText(lost)}, which a client saw as majority-committed`;
         }
-        return undefined;
-      },
-    };
+      }
+      return undefined;
+    });
   },
 };
 

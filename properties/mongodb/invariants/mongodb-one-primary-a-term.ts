@@ -9,6 +9,8 @@ export const mongodbOnePrimaryATerm: Invariant = {
   statement: "In each term at most one member becomes the primary.",
   source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014 (election safety)",
   watches: [member],
+  // Faults can keep a short run from electing a primary.
+  onOccasion: true,
 
   watch() {
     let checked = 0;

@@ -11,6 +11,8 @@ export const mongodbPrimaryReachesAMajority: Invariant = {
     "A primary that hears from fewer than a majority, itself included, steps down within twice the election time-out.",
   source: "MongoDB's manual, replica set primary",
   watches: [member],
+  // Faults can keep a short run from electing a primary.
+  onOccasion: true,
 
   watch(world) {
     let checked = 0;

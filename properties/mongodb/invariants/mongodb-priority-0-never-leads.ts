@@ -7,6 +7,8 @@ export const mongodbPriority0NeverLeads: Invariant = {
   statement: "No member of priority 0 and no arbiter becomes the primary.",
   source: "MongoDB's manual, priority 0 replica set members",
   watches: [member],
+  // Faults can keep a short run from electing a primary.
+  onOccasion: true,
 
   watch() {
     let checked = 0;

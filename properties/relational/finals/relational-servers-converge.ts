@@ -13,4 +13,9 @@ export const relationalServersConverge = onePrimaryOneCopy({
       .filter(({ state }) => state.leading?.isOpen === true)
       .map(({ address }) => address),
   copiesOf,
+  machines: (world) =>
+    world
+      .playing(server)
+      .filter(({ state }) => !state.isWitness)
+      .map(({ address }) => address),
 });

@@ -4,7 +4,7 @@ import { server } from "../../../sim/systems/relational/server.ts";
 import { nowOnDisk } from "../../now-on-disk.ts";
 import type { Invariant } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
-import { placeOf, placeText } from "../places.ts";
+import { lsnOf, placeOf, placeText } from "../places.ts";
 import { areEnough } from "../rules/enough-servers.ts";
 import { readSemiSync } from "../semi-sync.ts";
 
@@ -17,21 +17,26 @@ export const relationalCommitsReachTheirLevel: Invariant = {
   source:
     "PostgreSQL manual, synchronous_commit and synchronous_standby_names; MySQL manual, semisynchronous replication",
   watches: [server],
+  // Faults can keep a short run from promoting a primary.
+  onOccasion: true,
 
   watch() {
     let checked = 0;
     const acknowledged = readAcknowledged();
     const goesOnAlone = readSemiSync();
     const disks = new Map<number, Set<Address>>();
-    const note = (records: readonly WalRecord[], who: Address, isThere: boolean): void => {
+    // A server that later rewinds still counts, because its acknowledgment may be in flight.
+    const note = (records: readonly WalRecord[], who: Address): void => {
       for (const record of records) {
         const place = placeOf(record);
-        const on = disks.get(place) ?? new Set();
-        disks.set(place, on);
-        if (isThere) on.add(who);
-        else on.delete(who);
+        disks.set(place, (disks.get(place) ?? new Set<Address>()).add(who));
       }
     };
+    /** By timeline and standby: how much of the log the standby has had in memory and has applied. */
+    const progress = new Map<
+      number,
+      Map<Address, { remote_write: number; remote_apply: number }>
+    >();
     return {
       get checked() {
         return checked;
@@ -41,13 +46,28 @@ export const relationalCommitsReachTheirLevel: Invariant = {
         const { who } = move;
         const { address, state } = who;
         for (const record of nowOnDisk(move)) {
-          if (record.kind === "records") note(record.records, address, true);
-          if (record.kind === "rewound") note(record.lost, address, false);
+          if (record.kind === "records") note(record.records, address);
+        }
+        if (state.source !== undefined) {
+          const standbys = progress.get(state.timeline) ?? new Map();
+          const before = standbys.get(address);
+          standbys.set(address, {
+            remote_write: Math.max(before?.remote_write ?? 0, state.wal.log.last),
+            remote_apply: Math.max(before?.remote_apply ?? 0, state.applied),
+          });
+          progress.set(state.timeline, standbys);
         }
         const { synchronousStandbys } = state.setup.config;
         const synchronous = goesOnAlone(move) ? 0 : synchronousStandbys;
         for (const { level, position } of acknowledged(step)) {
           checked += 1;
+          if (level === "remote_write" || level === "remote_apply") {
+            const standbys = [...(progress.get(state.timeline)?.values() ?? [])];
+            const reached = standbys.filter((each) => each[level] >= lsnOf(position)).length;
+            if (reached < synchronous) {
+              return `commit ${placeText(position)} was acknowledged at level ${level} when only ${reached} of the ${synchronous} required standbys had reached that level`;
+            }
+          }
           const on = disks.get(position) ?? new Set();
           const isOnPrimarysDisk = on.has(address);
           const standbyDisks = on.size - (isOnPrimarysDisk ? 1 : 0);

@@ -24,6 +24,7 @@ export const relationalIndexesNeverLag: Invariant = {
     const faultOf = ({ database }: ServerState, name: string): string | undefined => {
       const row = database.rows.get(name);
       for (const { spec, entries } of database.indexes) {
+        if (row?.of?.table !== spec.table) continue;
         const value = row?.value === undefined ? undefined : row.attributes?.[spec.key];
         const now = value === undefined ? undefined : String(value);
         const place = `${spec.name} ${name}`;

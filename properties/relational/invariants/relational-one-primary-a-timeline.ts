@@ -8,6 +8,8 @@ export const relationalOnePrimaryATimeline: Invariant = {
   statement: "No two servers are ever primary of the same timeline.",
   source: "PostgreSQL manual, timelines",
   watches: [server],
+  // Faults can keep a short run from promoting a primary.
+  onOccasion: true,
 
   watch() {
     let checked = 0;

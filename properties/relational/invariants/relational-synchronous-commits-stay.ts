@@ -1,7 +1,8 @@
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { Invariant } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
-import { placeOf, placeText } from "../places.ts";
+import { lsnOf, placeOf, placeText } from "../places.ts";
 import { readSemiSync } from "../semi-sync.ts";
 
 export const relationalSynchronousCommitsStay: Invariant = {
@@ -18,6 +19,7 @@ export const relationalSynchronousCommitsStay: Invariant = {
     const acknowledged = readAcknowledged();
     const goesOnAlone = readSemiSync();
     const final = new Set<number>();
+    let newest = 0;
     return {
       get checked() {
         return checked;
@@ -31,6 +33,19 @@ export const relationalSynchronousCommitsStay: Invariant = {
           if (!isSynchronous || (level !== "on" && level !== "remote_apply")) continue;
           checked += 1;
           final.add(position);
+          newest = Math.max(newest, position);
+        }
+        // A commit can also vanish without a rewind, when the servers that had it are down or wiped.
+        const { leading, wal } = who.state;
+        if (
+          newest > 0 &&
+          leading !== undefined &&
+          placeOf(recordAt(wal.log, leading.begins)!) > newest
+        ) {
+          const record = recordAt(wal.log, lsnOf(newest));
+          if (record === undefined || placeOf(record) !== newest) {
+            return `${who.address} is the primary but lacks commit ${placeText(newest)}, which was acknowledged as synchronous`;
+          }
         }
         for (const effect of effects) {
           if (effect.kind !== "persist" || effect.record.kind !== "rewound") continue;

@@ -1,22 +1,110 @@
-import { wholeFrom } from "../../../properties/generators/draw.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+/** Draws short runs of a replica set or a sharded cluster. */
+
+import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import type { RandomStream } from "../../../sim/kernel/random.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { readConcerns, writeConcerns } from "../../../sim/systems/mongodb/concerns.ts";
+import { readPreferences } from "../../../sim/systems/mongodb/settings.ts";
+import type { Options } from "../../../sim/systems/mongodb/system.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import { drawSharedItemTenants } from "../../fuzz/shared-item-tenants.ts";
 import { mongodb } from "../mongodb.ts";
 
-export const drawMongodbRun: FuzzGenerator = (random) => ({
-  system: mongodb(),
-  topology: {
-    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
-    ...drawNetwork(random),
-  },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 20 }),
-    writes: 0.5,
-    keys: uniformKeys({ keys: wholeFrom(random, 1, 4) }),
-  }),
-  duration: seconds(20),
+export const drawMongodbRun: FuzzGenerator = (random) => {
+  const isSharded = oneIn(random, 4);
+  const zones = ["a", "b", "c", "d", "e"].slice(
+    0,
+    pick(random, isSharded ? [2, 3, 3] : [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
+  );
+  const lengthMs = pick(random, [1_500, 2_500, 4_000]);
+  const layout = isSharded ? drawCluster(random) : drawReplicaSet(random, zones);
+  const { shards = 1, shardMembers = zones.length, arbiters = [] } = layout;
+  const reachable = writeConcerns.filter(
+    (each) => !(Number(each.slice(2)) > shardMembers - arbiters.length),
+  );
+  const hasWeakWrites = oneIn(random, isSharded ? 6 : 3);
+  return {
+    system: mongodb({
+      ...drawTimeouts(random, isSharded ? 300 : pick(random, [100, 150, 250])),
+      ...layout,
+      writes: hasWeakWrites ? pick(random, ["implicit", ...reachable] as const) : "majority",
+      majorityJournaled: !(hasWeakWrites && oneIn(random, 3)),
+      eventualReads: pick(random, readConcerns),
+      readPreference: pick(random, readPreferences),
+      maxStaleness: ms(pick(random, [0, 0, 700])),
+      chaining: !oneIn(random, 4),
+      flowControl: !oneIn(random, 4),
+      oplogEntries: pick(random, [10, 40, 100_000]),
+      stepDownAt: ms(oneIn(random, 2) ? wholeFrom(random, 100, lengthMs) : 0),
+    }),
+    topology: {
+      zones: zones.map((name) => ({
+        name,
+        machines: Math.ceil((shards * shardMembers) / zones.length),
+        clients: 0,
+      })),
+      ...drawNetwork(random),
+    },
+    tenants: drawSharedItemTenants(random, {
+      zones,
+      keys: pick(random, isSharded ? [6, 12, 24] : [2, 3, 5, 10]),
+      perSecond: pick(random, isSharded ? [120, 240] : [30, 80, 160]),
+      drawLevels: () => ({
+        reads: oneIn(random, 4) ? pick(random, readConcerns) : { strong: 0.6 },
+        ...(hasWeakWrites && oneIn(random, 2) && { writeConsistency: pick(random, reachable) }),
+      }),
+      drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
+    }),
+    client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
+    duration: ms(lengthMs),
+    finalReads: seconds(1),
+  };
+};
+
+const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
+  electionTimeout: ms(electionMs),
+  heartbeatEvery: ms(Math.round(electionMs / pick(random, [3, 4]))),
+  heartbeatTimeout: ms(electionMs),
+  catchUpTimeout: ms(pick(random, [0, electionMs, 60_000])),
+  catchUpTakeover: ms(electionMs * pick(random, [1, 3])),
+  // Periodic no-ops can hide replication that has stalled.
+  noopEvery: ms(pick(random, [300, 60_000, 60_000])),
+  journalEvery: ms(pick(random, [10, 100])),
+  applyWithin: ms(pick(random, [0, 1, 20, 80])),
+  transactionLifetime: ms(pick(random, [50, 300])),
+  maxTime: ms(150),
+  serverSelection: ms(pick(random, [20, 150])),
 });
+
+function drawReplicaSet(random: RandomStream, zones: readonly string[]): Options {
+  const others = zones.slice(1);
+  return {
+    causalSessions: oneIn(random, 2),
+    ...(zones.length > 2 && oneIn(random, 5) && { arbiters: [pick(random, others)] }),
+    ...(oneIn(random, 3) && {
+      priorities: Object.fromEntries(others.map((zone) => [zone, random.below(3)])),
+    }),
+  };
+}
+
+/** Ranges hold only a few documents, so the balancer keeps migrating them during the workload. */
+function drawCluster(random: RandomStream): Options {
+  const [shards, shardMembers] = pick(random, [
+    [2, 3],
+    [2, 3],
+    [3, 3],
+    [2, 1],
+    [3, 1],
+    [4, 1],
+  ] as const);
+  return {
+    shards,
+    shardMembers,
+    filledShards: wholeFrom(random, 1, shards - 1),
+    rangeSize: pick(random, [1, 30, 80]),
+    documentsAtOnce: pick(random, [1, 3, 100]),
+    balancerEvery: ms(pick(random, [80, 250])),
+    orphansStay: ms(pick(random, [0, 100, 1_000])),
+  };
+}

@@ -1,22 +1,111 @@
-import { wholeFrom } from "../../../properties/generators/draw.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+/** Draws short runs of PostgreSQL or MySQL with standbys. */
+
+import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import type { RandomStream } from "../../../sim/kernel/random.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
+import { commitLevels, waitPoints } from "../../../sim/systems/relational/settings.ts";
+import type { Options } from "../../../sim/systems/relational/system.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import { drawSharedItemTenants, indexedAttribute } from "../../fuzz/shared-item-tenants.ts";
 import { relational } from "../relational.ts";
 
-export const drawRelationalRun: FuzzGenerator = (random) => ({
-  system: relational(),
-  topology: {
-    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
-    ...drawNetwork(random),
-  },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 20 }),
-    writes: 0.5,
-    keys: uniformKeys({ keys: wholeFrom(random, 1, 4) }),
+export const drawRelationalRun: FuzzGenerator = (random) => {
+  const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));
+  const engine = pick(random, engines);
+  const witnesses = zones.length > 2 && oneIn(random, 4) ? zones.slice(-1) : [];
+  const standbys = zones.length - witnesses.length - 1;
+  const canLoseCommits = oneIn(random, 3);
+  const commits = canLoseCommits ? commitLevels : (["on", "on", "remote_apply"] as const);
+  const isolation = oneIn(random, 3) ? ["serializable"] : Object.keys(levels[engine]);
+  const drawIsolation = () => ({
+    isolation: pick(random, isolation),
+    ...(oneIn(random, 4) && { locks: true as const }),
+    ...(oneIn(random, 4) && { goesOnAfter: ["lock-timeout", "deadlock", "serialization-failure"] }),
+  });
+  return {
+    system: relational({
+      engine,
+      witnesses,
+      neverPromoted: standbys > 1 && oneIn(random, 5) ? ["b"] : [],
+      synchronousStandbys: Math.min(
+        standbys,
+        pick(random, canLoseCommits ? [0, 1, 1, 2] : [1, 1, 2]),
+      ),
+      synchronousCommit: pick(random, commits),
+      indexes: [{ name: indexedAttribute, key: indexedAttribute }],
+      ...drawReplication(random),
+      ...drawLocking(random),
+      ...drawMaintenance(random, isolation),
+      ...(canLoseCommits && drawUnsafeSettings(random)),
+    }),
+    topology: {
+      zones: zones.map((name) => ({ name, machines: 1, clients: 0 })),
+      ...drawNetwork(random),
+    },
+    tenants: drawSharedItemTenants(random, {
+      zones,
+      keys: pick(random, [2, 3, 5, 10]),
+      perSecond: pick(random, [30, 80, 160]),
+      drawLevels: () => ({
+        reads: { strong: 0.6 },
+        ...(oneIn(random, 3) && { writeConsistency: pick(random, commits) }),
+      }),
+      drawIsolation: oneIn(random, 3) ? undefined : drawIsolation,
+    }),
+    client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
+    duration: ms(pick(random, [1_500, 2_500, 4_000])),
+    finalReads: seconds(1),
+  };
+};
+
+function drawReplication(random: RandomStream): Options {
+  const lockMs = pick(random, [150, 200, 300]);
+  return {
+    lockLasts: ms(lockMs),
+    renewEvery: ms(Math.round(lockMs / pick(random, [3, 4]))),
+    checkEvery: ms(pick(random, [100, 250])),
+    groupCommit: !oneIn(random, 4),
+    standbyReads: oneIn(random, 2),
+    applyDelay: ms(pick(random, [0, 0, 0, 20])),
+    scanTakes: ms(pick(random, [0, 30, 120])),
+    maxStandbyDelay: ms(pick(random, [10, 200])),
+    standbyFeedback: oneIn(random, 3),
+  };
+}
+
+const drawLocking = (random: RandomStream): Options => ({
+  deadlockDetection: !oneIn(random, 6),
+  deadlockTimeout: ms(pick(random, [5, 30])),
+  lockTimeout: ms(pick(random, [20, 100, 300])),
+  rollbackOnTimeout: oneIn(random, 2),
+  idleTimeout: ms(pick(random, [30, 200])),
+});
+
+const drawMaintenance = (random: RandomStream, isolation: readonly string[]): Options => ({
+  ...(oneIn(random, 5) && {
+    freezeAfter: 20,
+    transactionNumbers: 30,
+    vacuumTakes: ms(pick(random, [20, 200])),
   }),
-  duration: seconds(20),
+  ...(oneIn(random, 8) && {
+    jobs: [
+      {
+        every: ms(100),
+        isolation: pick(random, isolation),
+        equals: wholeFrom(random, 1, 3),
+        ...(oneIn(random, 2) && { adds: 1 }),
+      },
+    ],
+  }),
+});
+
+const drawUnsafeSettings = (random: RandomStream): Options => ({
+  synchronousMode: !oneIn(random, 4),
+  fencing: !oneIn(random, 3),
+  waitPoint: pick(random, waitPoints),
+  semiSyncTimeout: ms(pick(random, [30, 150, 10_000])),
+  queryTimeout: ms(pick(random, [0, 30, 100])),
+  maximumLagOnFailover: pick(random, [2_000, 1_048_576]),
 });

@@ -205,7 +205,7 @@ export const settings = {
   }),
   oplogEntries: count({
     default: 100_000,
-    least: 1_000,
+    least: 10,
     meaning: "How many entries the oplog keeps; who is further behind needs a copy of all data.",
     source: "assumption; the real one is as large as 5 % of the disk",
   }),

@@ -1,0 +1,213 @@
+/** Computes from the oplog what a member must respond to each kind of request. */
+
+import { itemName } from "../../sim/client/item-key.ts";
+import type {
+  Done,
+  Get,
+  PageRequest,
+  Rejected,
+  RequestId,
+  TransactWrite,
+  Write,
+} from "../../sim/client/operation.ts";
+import { itemKey } from "../../sim/parts/primary-key.ts";
+import type { Asked } from "../../sim/systems/mongodb/messages.ts";
+import { type ClusterMap, mapName } from "../../sim/systems/mongodb/sharding/cluster-map.ts";
+import type { MemberState } from "../../sim/systems/mongodb/state.ts";
+import { isMet } from "../rules/condition.ts";
+import { comparePage, type VisibleItem } from "../rules/expected-page.ts";
+import {
+  applyWrite,
+  compareChanges,
+  compareValue,
+  findViolation,
+  type ItemContent,
+} from "../rules/expected-write.ts";
+import { concernOf } from "./acknowledged.ts";
+import { opTimeText } from "./entry-times.ts";
+import type { OplogTree } from "./oplog-tree.ts";
+
+export interface PendingRequest {
+  readonly request: Asked;
+  readonly turn: number;
+  /** The member's last applied entry just after the request arrived. */
+  readonly applied: number;
+  /** The newest commit point of any member at that time. */
+  readonly newestCommit: number;
+}
+
+interface Exchange<Response = Done> {
+  readonly arrival: PendingRequest;
+  readonly response: Response;
+  /** The operation time, which only sessions and routers receive. Only their reads can be deferred. */
+  readonly at: number | undefined;
+  readonly state: Readonly<MemberState>;
+  readonly tree: OplogTree;
+}
+
+interface OpenTransaction {
+  readonly snapshot: number;
+  readonly writes: Map<string, ItemContent>;
+}
+
+export class ResponseChecker {
+  private readonly transactions = new Map<RequestId, OpenTransaction>();
+  private readonly executed = new Set<RequestId>();
+
+  /** Returns what is wrong with a response, if anything. */
+  check(exchange: Exchange<Done | Rejected>): string | undefined {
+    const { arrival, response, tree, state } = exchange;
+    const { request } = arrival;
+    if ("transaction" in request && request.transaction !== undefined) {
+      return this.checkStatement(request.transaction, exchange);
+    }
+    if (response.kind === "rejected") return checkRejection(exchange as Exchange<Rejected>);
+    const done = exchange as Exchange;
+    switch (request.kind) {
+      case "begin":
+        this.transactions.set(request.request, { snapshot: state.applied, writes: new Map() });
+        return undefined;
+      case "get":
+      case "query":
+      case "scan":
+        return checkRead(request, done);
+      case "transact-get":
+        return findViolation(request.items.entries(), ([index, item]) => {
+          const expected = tree.read(itemName(item), exchange.at ?? arrival.applied)?.change;
+          return compareValue(itemName(item), response.parts?.[index]?.value, expected);
+        });
+      default:
+        if (this.executed.has(request.request)) return "the request was executed twice";
+        this.executed.add(request.request);
+        return checkWrite(request as Write | TransactWrite, done);
+    }
+  }
+
+  private checkStatement(
+    id: RequestId,
+    { arrival, response, tree }: Exchange<Done | Rejected>,
+  ): string | undefined {
+    const transaction = this.transactions.get(id);
+    if (response.kind === "rejected") {
+      if (response.reason === "write-conflict") this.transactions.delete(id);
+      return undefined;
+    }
+    if (transaction === undefined) return "the transaction had already ended";
+    const { snapshot, writes } = transaction;
+    if (arrival.request.kind === "commit") {
+      this.transactions.delete(id);
+      const at = response.version ?? 0;
+      if (!tree.contains(at, snapshot)) return "the transaction's snapshot was rolled back";
+      const lost = [...writes.keys()].find(
+        (key) => (tree.read(key, tree.previous(at))?.at ?? 0) > snapshot,
+      );
+      if (lost !== undefined)
+        return `it overwrote ${lost}, which changed after the transaction's snapshot`;
+      return compareChanges(tree.entryAt(at)?.changes ?? [], writes);
+    }
+    const request = arrival.request as Get | Write;
+    const key = itemName(request);
+    const before = writes.get(key) ?? tree.read(key, snapshot)?.change;
+    if (request.kind === "get") return compareValue(key, response.value, before);
+    if (!isMet(request.condition, before?.value)) return `the condition on ${key} was false`;
+    writes.set(key, applyWrite(request, before));
+    return compareValue(key, response.value, writes.get(key));
+  }
+}
+
+function checkWrite(
+  request: Write | TransactWrite,
+  { response, tree }: Exchange,
+): string | undefined {
+  const at = response.version ?? 0;
+  const before = tree.previous(at);
+  const entry = tree.entryAt(at);
+  // After a range migration the original entry of a retried transaction is in the donor's oplog.
+  if (response.replayed && entry?.changes.every((each) => each.request === undefined))
+    return undefined;
+  const expected = new Map<string, ItemContent>();
+  const actions = request.kind === "transact-write" ? request.actions : [request];
+  for (const [index, action] of actions.entries()) {
+    const key = itemName(action);
+    const found = tree.read(key, before)?.change;
+    if (!isMet(action.condition, found?.value)) return `the condition on ${key} was false`;
+    if (action.kind === "condition-check") continue;
+    expected.set(key, applyWrite(action, found));
+    const problem = compareValue(
+      key,
+      (response.parts?.[index] ?? response).value,
+      expected.get(key),
+    );
+    if (problem !== undefined) return problem;
+  }
+  const changes = entry?.changes ?? [];
+  if (changes.some(({ key, isInternal }) => isInternal && tree.read(key, before) !== undefined)) {
+    return "an earlier attempt of the transaction had already committed";
+  }
+  return compareChanges(
+    changes.filter(({ isInternal }) => !isInternal),
+    expected,
+  );
+}
+
+/** A write may wait before it runs, so its condition must have been false at some point since it arrived. */
+function checkRejection({
+  arrival,
+  response,
+  state,
+  tree,
+}: Exchange<Rejected>): string | undefined {
+  if (response.reason !== "condition-failed" && !response.reasons?.includes("condition-failed"))
+    return undefined;
+  const request = arrival.request as Write | TransactWrite;
+  const actions = request.kind === "transact-write" ? request.actions : [request];
+  const isMajority = concernOf(request, state) === "majority";
+  for (
+    let at: number = isMajority ? state.committed : state.applied;
+    at > 0 && at >= arrival.applied;
+    at = tree.previous(at)
+  ) {
+    if (actions.some((each) => !isMet(each.condition, tree.read(itemName(each), at)?.change.value)))
+      return undefined;
+  }
+  return `the condition was not false in any ${isMajority ? "committed " : ""}state since the request arrived`;
+}
+
+function checkRead(request: Get | PageRequest, exchange: Exchange): string | undefined {
+  const { arrival, response, state, tree } = exchange;
+  const { role, committed, applied } = state;
+  if (role !== "primary" && role !== "secondary") return `the member is in state ${role}`;
+  const concern = concernOf(request, state);
+  const isMajority = concern === "majority" || concern === "snapshot";
+  const at = exchange.at ?? (isMajority ? Math.min(committed, applied) : arrival.applied);
+  if ((isMajority || concern === "linearizable") && at > committed) {
+    return `read concern ${concern} read at ${opTimeText(at)}, beyond the commit point ${opTimeText(committed)}`;
+  }
+  if (concern === "linearizable" && at < arrival.newestCommit) {
+    return `read concern linearizable read at ${opTimeText(at)}, although ${opTimeText(arrival.newestCommit)} was already committed`;
+  }
+  if (request.kind === "get") {
+    return compareValue(
+      itemName(request),
+      response.value,
+      tree.read(itemName(request), at)?.change,
+    );
+  }
+  const map = concern === "available" ? undefined : tree.read(mapName, isMajority ? applied : at);
+  const chunks = map && (JSON.parse(String(map.change.value)) as ClusterMap).chunks;
+  const visible: VisibleItem[] = [];
+  for (const key of tree.keys()) {
+    const change = tree.read(key, at)?.change;
+    if (change?.value === undefined || change.isInternal) continue;
+    const item = change.of ?? { key };
+    const token = chunks && itemKey(item.key, item.sort);
+    const owner = chunks?.findLast(({ from }) => from <= token!)?.shard;
+    if (owner !== undefined && owner !== state.setup.cluster?.shard) continue;
+    visible.push({ item, value: change.value, attributes: change.attributes });
+  }
+  return comparePage(response.page!, request, visible, {
+    maxItems: 101,
+    indexKey: request.index,
+    tokenFor: ({ key, sort }) => itemKey(key, sort),
+  });
+}

@@ -1,0 +1,193 @@
+/** What MongoDB guarantees to clients. The invariants check each request at its own concern in every run. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { clientDriver } from "../../sim/systems/mongodb/client-driver.ts";
+import { member } from "../../sim/systems/mongodb/member.ts";
+import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import { neverBackInTime } from "../histories/never-back-in-time.ts";
+import { queriesAgree } from "../histories/queries-agree.ts";
+import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
+import { onRewrittenHistory } from "../histories/rewritten.ts";
+import { scansAreWhole } from "../histories/scans-are-whole.ts";
+import { singly } from "../histories/singly.ts";
+import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import { explainLyingDisk } from "../lying-disk.ts";
+import type { Timing } from "../timing.ts";
+import { setsOf } from "./copies.ts";
+import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
+import { usualConcern } from "./rules/enough-members.ts";
+
+export function mongodbTiming(settings: SettingValues): Timing {
+  const read = (name: string): Duration => parseDuration(settings[name]!)!;
+  const failover = (read("electionTimeout") + read("heartbeatEvery")) as Duration;
+  return {
+    failover,
+    // The constant covers driver discovery and the split votes that short election timeouts cause.
+    recovery: (3 * failover + read("applyWithin") + read("journalEvery") + seconds(3)) as Duration,
+    rebuild: (3 * failover) as Duration,
+    // No guarantee depends on clocks.
+    clockStep: failover,
+    clockDrift: 100_000,
+  };
+}
+
+/** Transactions are linearizable for each document, and so are weak writes unless a failover loses them. */
+const withStrongWrites = (operations: readonly Operation[]): readonly Operation[] =>
+  operations.map((each) =>
+    each.consistency !== undefined && (isWrite(each) || each.kind === "transaction")
+      ? { ...each, promised: "linearizable" }
+      : each,
+  );
+
+const perDocument = (operations: readonly Operation[]): readonly Operation[] =>
+  singly(withStrongWrites(operations));
+
+const uses =
+  (...kinds: readonly Operation["kind"][]) =>
+  ({ history }: RunConditions): boolean =>
+    history.operations.some(({ kind }) => kinds.includes(kind));
+
+const majorityScope =
+  "journaled write concern majority under any fault except a disk that lies about flushes; weaker write concerns until a failover";
+const healingScope =
+  "any fault, unless a majority of a replica set loses its disks or no electable member can catch up";
+
+export const mongodbGuarantees: readonly Guarantee[] = [
+  {
+    kind: "linearizability",
+    property: onRewrittenHistory(linearizable, withStrongWrites),
+    scope: `read concern linearizable with ${majorityScope}`,
+    exemption: explainRollback,
+  },
+  {
+    kind: "isolation",
+    property: transactionsSerializable,
+    scope:
+      "transactions on one replica set that write every document they read, with the write concerns of linearizability; snapshot isolation is always checked",
+    isRelevant: uses("transaction", "transact-write", "transact-get"),
+    exemption: (run) => explainRollback(run) ?? explainNoSerialOrder(run),
+  },
+  {
+    kind: "durability",
+    property: acknowledgedWritesSurvive,
+    scope: majorityScope,
+    exemption: (run) => explainRollback(run) ?? explainPermanentOutage(run),
+    covers: ["money-moves-once", "no-lost-updates"],
+  },
+  {
+    kind: "consistency",
+    property: onRewrittenHistory(queriesAgree, perDocument),
+    scope: "queries, in the same scope as linearizability",
+    isRelevant: uses("query"),
+    exemption: explainRollback,
+  },
+  {
+    kind: "consistency",
+    property: onRewrittenHistory(scansAreWhole, perDocument),
+    scope: "scans, in the same scope as linearizability, also while ranges migrate",
+    isRelevant: uses("scan"),
+    exemption: explainRollback,
+  },
+  {
+    kind: "consistency",
+    property: neverBackInTime("eventual"),
+    scope:
+      "causally consistent sessions whose driver keeps running; across a failover only with read and write concern majority",
+    isRelevant: ({ settings }) => settings.causalSessions === "on",
+    exemption: (run) => explainRollback(run) ?? explainBrokenSession(run),
+  },
+  {
+    kind: "convergence",
+    property: mongodbMembersConverge,
+    scope: healingScope,
+    exemption: explainPermanentOutage,
+  },
+  {
+    kind: "recovery",
+    property: recoversAfterHealing,
+    scope: healingScope,
+    exemption: explainPermanentOutage,
+  },
+];
+
+const hadFailover = ({ world }: RunConditions): boolean =>
+  world.playing(member).some(({ state }) => state.term > 1);
+
+function explainRollback(run: RunConditions): string | undefined {
+  if (!hadFailover(run)) return undefined;
+  const { world, settings, history } = run;
+  const all = world.playing(member);
+  const { members } = all[0]!.state.setup;
+  const arbiters = members.filter(({ isArbiter }) => isArbiter).length;
+  const usual =
+    settings.writes === "implicit" ? usualConcern(members.length, arbiters) : settings.writes;
+  for (const operation of history.operations) {
+    if (!isWrite(operation) && operation.parts === undefined) continue;
+    const concern = (isWrite(operation) && operation.consistency) || usual;
+    if (concern !== "majority") return `a failover can roll back writes with concern ${concern}`;
+  }
+  if (settings.majorityJournaled === "off" && all.some(({ starts }) => starts > 1)) {
+    return "with majorityJournaled off, a crash can lose majority-committed writes";
+  }
+  return explainLyingDisk(run);
+}
+
+function explainNoSerialOrder({ settings, history }: RunConditions): string | undefined {
+  if (settings.shards !== "0")
+    return "routers do not report the order of writes, so transactions are checked against each shard's oplog instead";
+  const canSkew = history.operations.some(
+    ({ kind, parts = [] }) =>
+      kind === "transaction" &&
+      parts.some((read) => !parts.some((write) => write.kind === "put" && write.key === read.key)),
+  );
+  return canSkew
+    ? "snapshot isolation allows write skew when a transaction reads a document that it does not write"
+    : undefined;
+}
+
+function explainBrokenSession(run: RunConditions): string | undefined {
+  const { settings, world, history } = run;
+  if (settings.causalSessions === "off") {
+    return settings.readPreference !== "primary" || hadFailover(run)
+      ? "without a session, a read can reach a member that lags"
+      : undefined;
+  }
+  if (world.playing(clientDriver).some(({ starts }) => starts > 1))
+    return "a driver restarted, which ends its sessions";
+  const isLocal = history.operations.some(({ consistency }) => {
+    const concern = settings[`${consistency}Reads`] ?? consistency;
+    return concern === "local" || concern === "available";
+  });
+  return isLocal && hadFailover(run)
+    ? "read concern local can return writes that a failover rolls back"
+    : undefined;
+}
+
+function explainPermanentOutage(run: RunConditions): string | undefined {
+  const { world, marks, settings, faults } = run;
+  if (marks.has("rollback-refused"))
+    return "a rollback exceeded rollbackLimit and needs an operator";
+  for (const set of setsOf(world).values()) {
+    const states = set.map(({ state }) => state);
+    const withData = states.filter(({ spec }) => !spec.isArbiter);
+    if (2 * withData.length <= states.length) return "the members with data are not a majority";
+    const empty = withData.filter(({ role, last }) => role === "initial-sync" && last === 0);
+    if (2 * empty.length > states.length && faults.length > 0)
+      return "a majority of a replica set restarted with empty disks, so an operator must restore it";
+    if (settings.chaining === "on" || states.some(({ leading }) => leading !== undefined)) continue;
+    const newest = Math.max(...states.map(({ last }) => last));
+    if (
+      !states.some(
+        ({ spec, last, at, quietUntil }) =>
+          last === newest && spec.priority > 0 && at >= quietUntil,
+      )
+    ) {
+      return "with chaining off, no electable member can fetch the newest writes from a secondary";
+    }
+  }
+  return explainLyingDisk(run);
+}

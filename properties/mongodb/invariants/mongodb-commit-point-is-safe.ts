@@ -1,0 +1,51 @@
+import { counted } from "../../../sim/parts/counted.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { opTimeText, termPart } from "../entry-times.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+import { ReplicationProgress } from "../replication-progress.ts";
+
+/** Checks what every member believes to be committed, before any client depends on it. */
+export const mongodbCommitPointIsSafe: Invariant = {
+  kind: "invariant",
+  name: "mongodb-commit-point-is-safe",
+  statement:
+    "Each member's commit point is in its own oplog, has reached a majority in the term that wrote it, and is in the oplog of every later primary.",
+  source: "MongoDB's manual, read concern majority; Ongaro and Ousterhout 2014, §5.4",
+  watches: [member],
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    const progress = new ReplicationProgress();
+    const newest = new Map<OplogTree, number>();
+    return countingWatcher((step, count) => {
+      const move = step.by(member)!;
+      const { address, state } = move.who;
+      const { committed, last, term, leading, setup } = state;
+      const tree = updateTree(move.who);
+      progress.record(move, tree);
+      const known = newest.get(tree) ?? 0;
+      if (leading !== undefined && term > termPart(known) && tree.lacksDurable(last, known)) {
+        return `${address} was elected in term ${term} without the committed entry ${opTimeText(known)}`;
+      }
+      if (committed === 0) return undefined;
+      count();
+      const report = (problem: string): string =>
+        `${address} has the commit point ${opTimeText(committed)}, but ${problem}`;
+      if (!tree.contains(last, committed)) return report("that entry is not in its oplog");
+      if (tree.lacksDurable(Math.max(known, committed), Math.min(known, committed))) {
+        return report(`${opTimeText(known)} was committed on another branch of the oplog`);
+      }
+      if (committed <= known) return undefined;
+      newest.set(tree, committed);
+      if (termPart(committed) !== term) return report("the primary of that term did not commit it");
+      const where = setup.config.majorityJournaled ? "journal" : "memory";
+      const holders = progress.findHolders(where, committed, state, tree);
+      if (2 * holders.length > setup.members.length) return undefined;
+      return report(
+        `it is in the ${where} of only ${holders.length} of ${counted(setup.members.length, "member")}`,
+      );
+    });
+  },
+};

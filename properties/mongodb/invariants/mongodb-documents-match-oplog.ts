@@ -1,0 +1,58 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { findViolation, formatContent, isSameContent } from "../../rules/expected-write.ts";
+import { opTimeText } from "../entry-times.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+
+/** Checks each member as it changes, because a later write or a restart can repair a wrong document. */
+export const mongodbDocumentsMatchOplog: Invariant = {
+  kind: "invariant",
+  name: "mongodb-documents-match-oplog",
+  statement:
+    "Each member's documents are exactly the result of the oplog entries that it has applied, and a restart loses no journaled entry.",
+  source: "MongoDB's manual, replica set oplog, journaling and rollbacks",
+  watches: [member],
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    const compared = new Map<Address, number>();
+    const journaled = new Map<Address, number>();
+    return countingWatcher((step, count) => {
+      const { who, event } = step.by(member)!;
+      const { address, state } = who;
+      const { applied, last, documents } = state;
+      const tree = updateTree(who);
+      const durable = journaled.get(address) ?? 0;
+      journaled.set(address, state.role === "initial-sync" ? 0 : state.journal.has);
+      if (event === undefined && who.disk.length > 0 && !tree.contains(last, durable)) {
+        return `${address} restarted at ${opTimeText(last)}, although it had journaled ${opTimeText(durable)}`;
+      }
+      if (!tree.contains(last, applied) || !tree.contains(last, state.journal.has)) {
+        return `${address} counts an entry as applied or journaled that is not in its oplog, which ends at ${opTimeText(last)}`;
+      }
+      const before = compared.get(address) ?? 0;
+      const isReloaded =
+        event === undefined || (event.kind === "message" && event.message.kind === "copy");
+      if (before === applied && !isReloaded) return undefined;
+      compared.set(address, applied);
+      const isIncremental = !isReloaded && tree.contains(applied, before);
+      const keys = isIncremental ? listChangedKeys(tree, before, applied) : tree.keys();
+      return findViolation(keys, (key) => {
+        count();
+        const [actual, expected] = [documents.get(key)?.at(-1), tree.read(key, applied)?.change];
+        if (isSameContent(actual, expected)) return undefined;
+        return `${address} has ${formatContent(actual)} for ${key}, but its oplog up to ${opTimeText(applied)} gives ${formatContent(expected)}`;
+      });
+    });
+  },
+};
+
+function listChangedKeys(tree: OplogTree, after: number, upTo: number): readonly string[] {
+  const keys: string[] = [];
+  for (let at = upTo; at > after; at = tree.previous(at)) {
+    for (const { key } of tree.entryAt(at)?.changes ?? []) keys.push(key);
+  }
+  return keys;
+}

@@ -1,0 +1,60 @@
+import type { RequestId } from "../../../sim/client/operation.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { type PendingRequest, ResponseChecker } from "../expected-responses.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+
+export const mongodbResponsesMatchOplog: Invariant = {
+  kind: "invariant",
+  name: "mongodb-responses-match-oplog",
+  statement:
+    "Reads, queries and scans return what their read concern allows, writes are logged once and as requested, and transactions have snapshot isolation.",
+  source: "MongoDB's manual, read concern, and transactions",
+  watches: [member],
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    const checker = new ResponseChecker();
+    const pendingByMember = new Map<Address, Map<RequestId, PendingRequest>>();
+    const newestCommit = new Map<OplogTree, number>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(member)!;
+      const { address, state } = who;
+      const tree = updateTree(who);
+      if (state.committed > (newestCommit.get(tree) ?? 0)) newestCommit.set(tree, state.committed);
+      if (event === undefined) pendingByMember.set(address, new Map());
+      const pending = pendingByMember.get(address)!;
+      if (event?.kind === "message" && event.message.kind === "ask") {
+        const { request, turn } = event.message;
+        if (turn > (pending.get(request.request)?.turn ?? -1)) {
+          const { applied } = state;
+          pending.set(request.request, {
+            request,
+            turn,
+            applied,
+            newestCommit: newestCommit.get(tree) ?? 0,
+          });
+        }
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send") continue;
+        const { message } = effect;
+        const response = message.kind === "answer" ? message.response : message;
+        if (response.kind !== "done" && response.kind !== "rejected") continue;
+        const arrival = pending.get(response.request);
+        const envelope = message.kind === "answer" ? message : undefined;
+        // A router may repeat a scatter-gather query before this member has responded.
+        if (arrival === undefined || (envelope?.turn ?? arrival.turn) !== arrival.turn) continue;
+        pending.delete(response.request);
+        count();
+        const problem = checker.check({ arrival, response, at: envelope?.at, state, tree });
+        if (problem !== undefined) {
+          return `${address} responded incorrectly to ${arrival.request.kind} r${response.request}: ${problem}`;
+        }
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,44 @@
+import type { RequestId } from "../../../sim/client/operation.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import { clientDriver } from "../../../sim/systems/mongodb/client-driver.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { opTimeText } from "../entry-times.ts";
+
+export const mongodbSessionsAreCausal: Invariant = {
+  kind: "invariant",
+  name: "mongodb-sessions-are-causal",
+  statement:
+    "A read in a causally consistent session is served at or after the newest operation time that the session has seen.",
+  source: "MongoDB's manual, causal consistency and read and write concerns",
+  watches: [clientDriver],
+  concerns: (first) => first.by(clientDriver)!.who.state.setup.config.causalSessions,
+  onOccasion: true,
+  watch() {
+    /** By driver and client. Sessions end when their driver restarts. */
+    const sessions = new Map<Address, Map<Address, number>>();
+    const required = new Map<RequestId, number>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(clientDriver)!;
+      if (event === undefined) sessions.set(who.address, new Map());
+      const seen = sessions.get(who.address)!;
+      for (const effect of effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "ask") continue;
+        const { request, client } = effect.message;
+        const isRead = ["get", "query", "scan"].includes(request.kind);
+        if (isRead && !("transaction" in request))
+          required.set(request.request, seen.get(client) ?? 0);
+      }
+      if (event?.kind !== "message" || event.message.kind !== "answer") return undefined;
+      const { client, response, at } = event.message;
+      const min = required.get(response.request);
+      required.delete(response.request);
+      if (response.kind !== "done") return undefined;
+      seen.set(client, Math.max(seen.get(client) ?? 0, at, response.version ?? 0));
+      if (min === undefined) return undefined;
+      count();
+      if (at >= min) return undefined;
+      return `${event.from} served read r${response.request} at ${opTimeText(at)}, but the session of ${client} had seen ${opTimeText(min)}`;
+    });
+  },
+};

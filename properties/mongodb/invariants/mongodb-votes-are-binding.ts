@@ -1,0 +1,51 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import { nowOnDisk } from "../../now-on-disk.ts";
+import type { Invariant } from "../../property.ts";
+
+/** Two primaries in one term need a rare race. The broken promises that allow the race are far more common. */
+export const mongodbVotesAreBinding: Invariant = {
+  kind: "invariant",
+  name: "mongodb-votes-are-binding",
+  statement:
+    "A member votes once per term, stores the vote before it counts, and remembers it after a restart. A primary has the votes of a majority.",
+  source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014, §5.2",
+  watches: [member],
+  onOccasion: true,
+  watch() {
+    /** By voter and term: the candidate. */
+    const stored = new Map<Address, Map<number, Address>>();
+    /** By voter: the newest term in which it has voted since its disk was last empty. */
+    const lastVote = new Map<Address, number>();
+    const elected = new Map<Address, number>();
+    return countingWatcher((step, count) => {
+      const move = step.by(member)!;
+      const { address, state } = move.who;
+      const { term, setup } = state;
+      if (move.event === undefined && move.who.disk.length === 0) lastVote.delete(address);
+      for (const record of nowOnDisk(move)) {
+        if (record.kind !== "voted") continue;
+        count();
+        const votes = stored.get(address) ?? new Map<number, Address>();
+        const earlier = votes.get(record.term) ?? record.for;
+        if (earlier !== record.for) {
+          return `${address} voted for both ${earlier} and ${record.for} in term ${record.term}`;
+        }
+        stored.set(address, votes.set(record.term, record.for));
+        lastVote.set(address, record.term);
+      }
+      if (Math.min(term, state.vote.term) < (lastVote.get(address) ?? 0)) {
+        return `${address} has forgotten that it voted in term ${lastVote.get(address)}`;
+      }
+      if (state.leading === undefined || elected.get(address) === term) return undefined;
+      elected.set(address, term);
+      const voters = setup.members.filter(
+        (each) => stored.get(each.address)?.get(term) === address,
+      );
+      if (2 * voters.length > setup.members.length) return undefined;
+      return `${address} is the primary of term ${term} with the stored votes of ${voters.length} of ${counted(setup.members.length, "member")}`;
+    });
+  },
+};

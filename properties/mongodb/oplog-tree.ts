@@ -1,0 +1,116 @@
+/**
+ * Every entry that a primary of a replica set has written. The entries form a tree, because each term branches
+ * off an entry of an earlier term. Checks use the tree to compute the documents as of any entry.
+ */
+
+import { recordAt } from "../../sim/parts/replicated-log.ts";
+import type { Change } from "../../sim/systems/mongodb/documents.ts";
+import type { Entry } from "../../sim/systems/mongodb/entry.ts";
+import type { MemberState } from "../../sim/systems/mongodb/state.ts";
+import type { RoleView, World } from "../property.ts";
+import { positionPart, setName, termPart, timeOf } from "./entry-times.ts";
+
+interface Branch {
+  /** The entry before the first entry of this term. */
+  readonly parent: number;
+  readonly entries: Entry[];
+}
+
+interface DocumentVersion {
+  readonly at: number;
+  readonly change: Change;
+}
+
+export class OplogTree {
+  private readonly branches = new Map<number, Branch>();
+  private readonly versions = new Map<string, DocumentVersion[]>();
+  private readonly lastSeen = new Map<string, { readonly last: number; readonly starts: number }>();
+  private readonly lostTails: { readonly kept: number; readonly had: number }[] = [];
+
+  /** With majorityJournaled off, members acknowledge entries that a crash can take from them. */
+  recordCrashes({ address, starts, state: { last } }: RoleView<MemberState, unknown>): void {
+    const before = this.lastSeen.get(address);
+    if (before !== undefined && before.starts < starts)
+      this.lostTails.push({ kept: last, had: before.last });
+    this.lastSeen.set(address, { last, starts });
+  }
+
+  /** Whether an oplog that ends at `last` lacks a committed entry, and no crash before journaling excuses it. */
+  lacksDurable(last: number, time: number): boolean {
+    return (
+      !this.contains(last, time) &&
+      !this.lostTails.some(
+        ({ kept, had }) => this.contains(had, time) && !this.contains(kept, time),
+      )
+    );
+  }
+
+  /** Adds the entries that a primary has written since the last call. */
+  record({ last, terms, log, leading, term }: Readonly<MemberState>): void {
+    if (leading === undefined || termPart(last) !== term) return;
+    let branch = this.branches.get(term);
+    if (branch === undefined) {
+      const parent = { term: terms.at(-2)?.term ?? 0, lsn: terms.at(-1)!.first - 1 };
+      branch = { parent: timeOf(parent as Entry), entries: [] };
+      this.branches.set(term, branch);
+    }
+    for (;;) {
+      const entry = recordAt(log, positionPart(branch.parent) + branch.entries.length + 1);
+      if (entry === undefined) return;
+      branch.entries.push(entry);
+      for (const change of entry.changes) {
+        const versions = this.versions.get(change.key) ?? [];
+        this.versions.set(change.key, versions);
+        versions.push({ at: timeOf(entry), change });
+      }
+    }
+  }
+
+  entryAt(time: number): Entry | undefined {
+    const branch = this.branches.get(termPart(time));
+    return branch?.entries[positionPart(time) - positionPart(branch.parent) - 1];
+  }
+
+  /** The entry before this one, or 0. */
+  previous(time: number): number {
+    const parent = this.branches.get(termPart(time))?.parent;
+    if (parent === undefined || parent >= time) return 0;
+    return positionPart(time) > positionPart(parent) + 1 ? time - 1 : parent;
+  }
+
+  /** Whether an oplog that ends at `last` contains the entry `time`. */
+  contains(last: number, time: number): boolean {
+    let end = last;
+    while (termPart(end) > termPart(time)) {
+      const parent = this.branches.get(termPart(end))?.parent ?? 0;
+      end = parent < end ? parent : 0;
+    }
+    return time <= end;
+  }
+
+  /** The last write to a document in an oplog that ends at `last`. */
+  read(key: string, last: number): DocumentVersion | undefined {
+    return this.versions.get(key)?.findLast(({ at }) => this.contains(last, at));
+  }
+
+  keys(): Iterable<string> {
+    return this.versions.keys();
+  }
+}
+
+/** The invariants of one run share their trees. */
+const treesByRun = new WeakMap<World, Map<string, OplogTree>>();
+
+/** Returns a function to call after each step of a member. It returns the updated tree of the member's set. */
+export function trackOplogs(world: World): (member: RoleView<MemberState, unknown>) => OplogTree {
+  const trees = treesByRun.get(world) ?? new Map<string, OplogTree>();
+  treesByRun.set(world, trees);
+  return (member) => {
+    const { state } = member;
+    let tree = trees.get(setName(state));
+    if (tree === undefined) trees.set(setName(state), (tree = new OplogTree()));
+    tree.record(state);
+    if (!state.setup.config.majorityJournaled) tree.recordCrashes(member);
+    return tree;
+  };
+}

@@ -1,0 +1,30 @@
+import { counted } from "../../../sim/parts/counted.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import type { FinalProperty } from "../../property.ts";
+
+/** Final reads take no locks, so they succeed even if no write can. */
+export const relationalTransactionsEnd: FinalProperty = {
+  kind: "final",
+  name: "relational-transactions-end",
+  statement:
+    "After all faults have healed, no commit waits for standbys that already have it, and no transaction outlives its timeouts.",
+  source: "PostgreSQL manual, synchronous replication and idle_in_transaction_session_timeout",
+  judge(world) {
+    const servers = world.playing(server);
+    const checked = servers.length;
+    for (const { address, state, clock } of servers) {
+      const { idleTimeout, lockTimeout, applyDelay, scanTakes } = state.setup.config;
+      for (const { id, heardAt, isCommitting } of state.database.transactions.values()) {
+        // The idle timer runs once per timeout, and a statement may wait for several locks in turn.
+        if (clock - heardAt <= 2 * idleTimeout + 3 * lockTimeout + applyDelay + scanTakes) continue;
+        const reason = `transaction r${id} on ${address} is still ${isCommitting ? "committing" : "open"}`;
+        return { verdict: "broken", checked, reason };
+      }
+    }
+    return {
+      verdict: "holds",
+      checked,
+      reason: `no transaction is stuck on ${counted(checked, "server")}`,
+    };
+  },
+};

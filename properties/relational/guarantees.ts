@@ -1,0 +1,196 @@
+/** What the relational database guarantees to clients. The invariants check each isolation and commit level in every run. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { endOf } from "../../sim/faults/schedule.ts";
+import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { server } from "../../sim/systems/relational/server.ts";
+import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
+import { onRewrittenHistory } from "../histories/rewritten.ts";
+import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import { explainLyingDisk } from "../lying-disk.ts";
+import type { Timing } from "../timing.ts";
+import { relationalIndexesWhole } from "./finals/relational-indexes-whole.ts";
+import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
+import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";
+
+export function relationalTiming(settings: SettingValues): Timing {
+  const read = (name: string): Duration => parseDuration(settings[name]!)!;
+  const failover = (read("lockLasts") + read("renewEvery")) as Duration;
+  const replay = read("applyDelay") + Math.min(read("scanTakes"), read("maxStandbyDelay"));
+  return {
+    failover,
+    // A primary retries a silent standby once per second.
+    recovery: (2 * failover + 2 * read("checkEvery") + replay + seconds(2)) as Duration,
+    rebuild: (2 * failover) as Duration,
+    // The leader lock has a margin of 5%.
+    clockStep: Math.floor(read("lockLasts") / 50) as Duration,
+    clockDrift: 10_000,
+  };
+}
+
+/**
+ * The exemptions decide whether commits were safe, so all writes and all reads on the primary count as strong,
+ * except dirty reads. SQL has no idempotency tokens, so each attempt is a transaction of its own.
+ */
+const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[] =>
+  operations.map(({ token: _, ...each }) => {
+    if (each.consistency === "eventual") return each;
+    const isDirty = each.consistency === "read-uncommitted" && each.parts !== undefined;
+    return {
+      ...each,
+      promised: "linearizable",
+      ...(isDirty && { parts: each.parts!.filter(({ kind }) => kind !== "get") }),
+    };
+  });
+
+const commitScope =
+  "synchronous commits (on or remote_apply) under any fault except a disk that lies about flushes; other commits until a failover";
+const healingScope =
+  "any fault, unless lost disks or replication lag leave no server that may be promoted";
+
+export const relationalGuarantees: readonly Guarantee[] = [
+  {
+    kind: "linearizability",
+    property: onRewrittenHistory(linearizable, asPrimaryHistory),
+    scope: `reads on the primary, with fencing and a clock error below 5% of lockLasts, and ${commitScope}`,
+    exemption: (run) => explainLostCommits(run) ?? explainStaleReads(run),
+    covers: ["strong-reads-never-go-back", "queries-agree", "scans-are-whole"],
+  },
+  {
+    kind: "isolation",
+    property: onRewrittenHistory(transactionsSerializable, asPrimaryHistory),
+    scope:
+      "serializable transactions, across failovers in the same scope as linearizability; every level is always checked on each primary",
+    isRelevant: ({ history }) => history.operations.some(({ parts }) => parts !== undefined),
+    exemption: (run) =>
+      explainWeakIsolation(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
+  },
+  {
+    kind: "durability",
+    property: onRewrittenHistory(acknowledgedWritesSurvive, asPrimaryHistory),
+    scope: commitScope,
+    exemption: (run) => explainLostCommits(run) ?? explainPermanentOutage(run),
+    covers: ["no-lost-updates"],
+  },
+  {
+    kind: "consistency",
+    property: relationalIndexesWhole,
+    scope: "secondary indexes on every server, under any fault",
+    isRelevant: ({ world }) =>
+      world.playing(server).some(({ state }) => state.setup.indexes.length > 0),
+  },
+  {
+    kind: "convergence",
+    property: relationalServersConverge,
+    scope: healingScope,
+    exemption: explainPermanentOutage,
+  },
+  {
+    kind: "recovery",
+    property: recoversAfterHealing,
+    scope: healingScope,
+    exemption: explainPermanentOutage,
+  },
+  {
+    kind: "recovery",
+    property: relationalTransactionsEnd,
+    scope: healingScope,
+    exemption: explainPermanentOutage,
+  },
+];
+
+/** A restart of the primary also counts as a promotion. */
+const hadFailover = ({ marks }: RunConditions): boolean => (marks.get("promoted") ?? 0) > 1;
+
+function explainLostCommits(run: RunConditions): string | undefined {
+  const { settings, marks, history, world } = run;
+  if (world.playing(server).some(({ state }) => state.setup.jobs.length > 0)) {
+    return "the client history does not contain the writes of scheduled jobs";
+  }
+  if (!hadFailover(run)) return undefined;
+  const isAlone = world.playing(server).filter(({ state }) => !state.isWitness).length === 1;
+  for (const operation of history.operations) {
+    if (!isWrite(operation) && operation.parts === undefined) continue;
+    const level = (isWrite(operation) && operation.consistency) || settings.synchronousCommit;
+    const isSafe = isAlone ? level !== "off" : level === "on" || level === "remote_apply";
+    if (!isSafe) return `a failover can lose commits with synchronous_commit = ${level}`;
+  }
+  if (isAlone) return explainLyingDisk(run);
+  if (settings.synchronousStandbys === "0")
+    return "a failover can lose commits because replication is asynchronous";
+  if (settings.synchronousMode === "off")
+    return "with synchronousMode off, a standby that lacks commits can be promoted";
+  if (marks.has("semi-sync-off"))
+    return "semisynchronous replication timed out, so a failover can lose commits";
+  if (marks.has("commit-wait-canceled"))
+    return "a client canceled a commit's wait for standbys, so a failover can lose that commit";
+  return explainLyingDisk(run);
+}
+
+function explainStaleReads(run: RunConditions): string | undefined {
+  const { settings, faults } = run;
+  if (!hadFailover(run)) return undefined;
+  if (settings.fencing === "off")
+    return "without fencing, a replaced primary can serve stale reads";
+  if (settings.engine === "mysql" && settings.waitPoint === "AFTER_COMMIT")
+    return "with AFTER_COMMIT, readers see commits that a failover can lose";
+  const lock = parseDuration(settings.lockLasts!)!;
+  const errorFrom = (start: number): number =>
+    faults.reduce((sum, fault) => {
+      if (fault.from > start + lock || endOf(fault) < start) return sum;
+      if (fault.kind === "clock-drift") return sum + (Math.abs(fault.partsPerMillion) * lock) / 1e6;
+      return fault.kind === "clock-jump" || fault.kind === "clock-offset"
+        ? sum + Math.abs(fault.by)
+        : sum;
+    }, 0);
+  return faults.some((fault) => errorFrom(endOf(fault)) > lock / 20)
+    ? "the clock error exceeds the 5% margin of the leader lock"
+    : undefined;
+}
+
+function explainWeakIsolation({ history }: RunConditions): string | undefined {
+  const weak = history.operations.find(
+    ({ kind, consistency }) => kind === "transaction" && consistency !== "serializable",
+  );
+  return (
+    weak && `${weak.consistency ?? "the default isolation level"} does not promise serializability`
+  );
+}
+
+function explainPermanentOutage(run: RunConditions): string | undefined {
+  const states = run.world.playing(server).map(({ state }) => state);
+  if (states.length === 0 || states.some(({ leading }) => leading?.isOpen))
+    return explainLyingDisk(run);
+  const { config, servers } = states[0]!.setup;
+  const { synchronousStandbys, synchronousMode, maximumLagOnFailover } = config;
+  const withData = states.filter(({ isWitness }) => !isWitness);
+  if (synchronousStandbys >= withData.length)
+    return "there are fewer standbys than synchronousStandbys requires";
+  const empty = withData.filter(({ isWhole }) => !isWhole).length;
+  if (
+    2 * empty >= states.length ||
+    (synchronousMode && synchronousStandbys > 0 && empty > synchronousStandbys)
+  ) {
+    return "too many servers restarted with empty disks, so an operator must restore the database";
+  }
+  const eligible = withData.filter(
+    ({ self, isWhole }) =>
+      isWhole && !servers.some((each) => each.address === self && each.isNeverPromoted),
+  );
+  if (empty > 0 && (eligible.length === 0 || eligible.length + empty < withData.length)) {
+    return "after a lost disk, only a server that is never promoted may have all commits";
+  }
+  const longest = Math.max(...states.map(({ lock }) => lock.bytes));
+  if (
+    eligible.some(({ wal }) => longest - wal.bytes > maximumLagOnFailover) &&
+    run.marks.has("lags-too-far-behind") &&
+    empty > 0
+  ) {
+    return "a server lost its disk and the standbys lag by more than maximumLagOnFailover";
+  }
+  return explainLyingDisk(run);
+}

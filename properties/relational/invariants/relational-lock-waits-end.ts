@@ -1,0 +1,70 @@
+import type { Database } from "../../../sim/systems/relational/database.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+
+/** A leaked lock, a missed wakeup and an undetected deadlock all persist, so timer events are enough to see them. */
+export const relationalLockWaitsEnd: Invariant = {
+  kind: "invariant",
+  name: "relational-lock-waits-end",
+  statement:
+    "Every lock belongs to an open transaction, every waiting statement has a blocker, and deadlocks are detected.",
+  source:
+    "PostgreSQL manual, explicit locking; MySQL manual, InnoDB locking and deadlock detection",
+  watches: [server],
+  onOccasion: true,
+  watch: () =>
+    countingWatcher((step, count) => {
+      const { who, event } = step.by(server)!;
+      const { database, setup } = who.state;
+      const { locks, transactions } = database;
+      if (event?.kind !== "timer" || locks.rows.size + locks.gaps.length + transactions.size === 0)
+        return undefined;
+      count();
+      const { deadlockDetection, engine } = setup.config;
+      const problem =
+        findLeakedLock(database) ??
+        findEndlessWait(database, deadlockDetection ? engine : undefined);
+      return problem && `on ${who.address}, ${problem}`;
+    }),
+};
+
+function findLeakedLock({ locks, transactions }: Database): string | undefined {
+  const claims = [...locks.rows.values()].flatMap(({ holders, queue }) => [...holders, ...queue]);
+  const leaked = [...claims, ...locks.gaps].find(
+    ({ transaction }) => !transactions.has(transaction),
+  );
+  return leaked && `transaction r${leaked.transaction} has ended but still holds or awaits a lock`;
+}
+
+function findEndlessWait(
+  { locks, transactions }: Database,
+  detector: string | undefined,
+): string | undefined {
+  /** The waiting transactions that have run deadlock detection, and the holders that block them. */
+  const blockers = new Map<number, readonly number[]>();
+  for (const { id, waiting } of transactions.values()) {
+    if (waiting === undefined) continue;
+    const { key, isChecked } = waiting;
+    const lock = locks.rows.get(key);
+    const claim = lock?.queue.find(({ transaction }) => transaction === id);
+    const holders = claim
+      ? lock!.holders
+      : locks.gaps.filter(
+          ({ after, before }) =>
+            (after === undefined || after < key) && (before === undefined || key < before),
+        );
+    const others = holders.map(({ transaction }) => transaction).filter((each) => each !== id);
+    if (others.length === 0)
+      return `transaction r${id} waits for ${key}, which no other transaction has locked`;
+    if (detector === "mysql" || (detector !== undefined && isChecked)) blockers.set(id, others);
+  }
+  for (let size = -1; size !== blockers.size; ) {
+    size = blockers.size;
+    for (const [id, others] of blockers)
+      if (!others.some((each) => blockers.has(each))) blockers.delete(id);
+  }
+  return blockers.size === 0
+    ? undefined
+    : `an undetected deadlock blocks r${[...blockers.keys()].join(", r")}`;
+}

@@ -1,0 +1,67 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import type { ServerState } from "../../../sim/systems/relational/state.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import { nowOnDisk } from "../../now-on-disk.ts";
+import type { Invariant } from "../../property.ts";
+
+/** Checks what servers believe, so that a violation does not depend on a request arriving at the right time. */
+export const relationalPromotionsAreSafe: Invariant = {
+  kind: "invariant",
+  name: "relational-promotions-are-safe",
+  statement:
+    "Only an eligible server with the stored votes of a majority is promoted, and a restart forgets no vote. With fencing, only one primary holds the leader lock at a time.",
+  source: "Patroni, how it works, and replication modes",
+  watches: [server],
+  onOccasion: true,
+  watch(world) {
+    const voters = new Map<number, Set<Address>>();
+    return countingWatcher((step, count) => {
+      const move = step.by(server)!;
+      const { address, state } = move.who;
+      for (const record of nowOnDisk(move)) {
+        if (record.kind !== "voted") continue;
+        if (state.timeline < record.timeline)
+          return `${address} has forgotten that it voted in timeline ${record.timeline}`;
+        if (move.event !== undefined && !state.isWhole)
+          return `${address} voted before it had recovered its data`;
+        voters.set(
+          record.timeline,
+          (voters.get(record.timeline) ?? new Set<Address>()).add(address),
+        );
+      }
+      const hasMark = (name: string): boolean =>
+        move.effects.some((each) => each.kind === "mark" && each.name === name);
+      if (hasMark("promoted")) {
+        count();
+        return checkPromotion(state, voters.get(state.timeline) ?? new Set());
+      }
+      if (!state.setup.config.fencing || !hasMark("primary-serves")) return undefined;
+      const rival = world
+        .playing(server)
+        .find(
+          ({ state: { self, leading }, clock }) =>
+            self !== address && leading?.isOpen && clock < leading.lockedUntil,
+        );
+      return rival && `${address} began to serve while ${rival.address} still held the leader lock`;
+    });
+  },
+};
+
+function checkPromotion(
+  { self, setup: { servers, config }, timeline }: Readonly<ServerState>,
+  voters: ReadonlySet<Address>,
+): string | undefined {
+  const { isWitness, isNeverPromoted } = servers.find(({ address }) => address === self)!;
+  if (isWitness || isNeverPromoted)
+    return `${self} was promoted, although it must never be the primary`;
+  if (2 * voters.size <= servers.length) {
+    return `${self} was promoted in timeline ${timeline} with the stored votes of ${voters.size} of ${counted(servers.length, "server")}`;
+  }
+  const absent = servers.filter((each) => !each.isWitness && !voters.has(each.address));
+  const { synchronousMode, synchronousStandbys } = config;
+  if (!synchronousMode || synchronousStandbys === 0 || absent.length <= synchronousStandbys)
+    return undefined;
+  return `${self} was promoted without a vote from ${absent.map(({ address }) => address).join(" or ")}, which may have the only copies of a commit`;
+}

@@ -1,0 +1,25 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { ReferenceServer } from "../reference-server.ts";
+
+export const relationalResponsesMatchLog: Invariant = {
+  kind: "invariant",
+  name: "relational-responses-match-log",
+  statement:
+    "Each server's rows, reads, queries and scans match its visible commits, and each transaction gets what its isolation level promises.",
+  source: "PostgreSQL manual, transaction isolation; MySQL manual, transaction isolation levels",
+  watches: [server],
+  onOccasion: true,
+  watch() {
+    const references = new Map<Address, ReferenceServer>();
+    return countingWatcher((step, count) => {
+      const move = step.by(server)!;
+      const { address } = move.who;
+      if (move.event === undefined) references.set(address, new ReferenceServer());
+      const problem = references.get(address)!.check(move, count);
+      return problem && `${address} ${problem}`;
+    });
+  },
+};

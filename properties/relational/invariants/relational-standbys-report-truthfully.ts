@@ -1,0 +1,50 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import { nowOnDisk } from "../../now-on-disk.ts";
+import type { Invariant } from "../../property.ts";
+
+export const relationalStandbysReportTruthfully: Invariant = {
+  kind: "invariant",
+  name: "relational-standbys-report-truthfully",
+  statement:
+    "A standby reports as written, flushed or applied only records of its primary that it has in that state, and a restart loses no flushed record.",
+  source: "PostgreSQL manual, streaming replication protocol",
+  watches: [server],
+  onOccasion: true,
+  watch(world) {
+    /** By server: the last log position on its disk. */
+    const onDisk = new Map<Address, number>();
+    return countingWatcher((step, count) => {
+      const move = step.by(server)!;
+      const { address, state } = move.who;
+      const { log } = state.wal;
+      if (move.event === undefined) onDisk.set(address, 0);
+      for (const record of nowOnDisk(move)) {
+        if (record.kind === "records") onDisk.set(address, record.records.at(-1)!.lsn);
+        if (record.kind === "rewound")
+          onDisk.set(address, Math.min(record.after, onDisk.get(address)!));
+      }
+      const durable = onDisk.get(address)!;
+      if (move.event === undefined && log.last !== durable) {
+        return `${address} restarted with a log that ends at ${log.last}, but the log on its disk ends at ${durable}`;
+      }
+      for (const effect of move.effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "received") continue;
+        count();
+        const { written, flushed, applied, timeline } = effect.message;
+        if (written > log.last || flushed > durable || applied > state.applied) {
+          return `${address} reported written ${written}, flushed ${flushed} and applied ${applied}, but has ${log.last}, ${durable} and ${state.applied}`;
+        }
+        const primary = world.at(effect.to, server)?.state;
+        if (primary?.leading === undefined || primary.timeline !== timeline) continue;
+        const end = Math.max(written, flushed, applied);
+        if (recordAt(log, end)?.timeline !== recordAt(primary.wal.log, end)?.timeline) {
+          return `${address} acknowledged record ${end} to ${effect.to}, but their logs differ there`;
+        }
+      }
+      return undefined;
+    });
+  },
+};

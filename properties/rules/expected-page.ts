@@ -1,0 +1,60 @@
+import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
+import type { Attributes, Page, PageRequest } from "../../sim/client/operation.ts";
+import type { Value } from "../../sim/parts/condition.ts";
+import { isWanted } from "../histories/sort-order.ts";
+
+export interface VisibleItem {
+  readonly item: ItemKey;
+  readonly value: Value;
+  readonly attributes: Attributes | undefined;
+}
+
+interface PageRules {
+  readonly maxItems: number;
+  /** The attribute that keys the index, for an index query. */
+  readonly indexKey: string | undefined;
+  /** The pagination token of an item. Tokens sort in page order. */
+  tokenFor(item: ItemKey): string;
+}
+
+/** Compares a page with the items that were visible to its query or scan. Returns the difference, if any. */
+export function comparePage(
+  page: Page,
+  request: PageRequest,
+  visible: readonly VisibleItem[],
+  { maxItems, indexKey, tokenFor }: PageRules,
+): string | undefined {
+  const { table, startAfter, limit = maxItems } = request;
+  const isBackward = request.kind === "query" && request.backwards;
+  const follows = (one: string, other: string): boolean => (isBackward ? one < other : one > other);
+  const remaining = visible
+    .filter((each) => each.item.table === table && matches(request, each, indexKey))
+    .map(({ item, value }) => ({ item, value, token: tokenFor(item) }))
+    .filter(({ token }) => startAfter === undefined || follows(token, startAfter))
+    .sort((one, other) => (follows(one.token, other.token) ? 1 : -1));
+  const expected = remaining.slice(0, Math.min(limit, maxItems));
+  for (let index = 0; index < Math.max(expected.length, page.items.length); index += 1) {
+    const [actual, wanted] = [page.items[index], expected[index]];
+    const { key, sort } = actual?.of ?? actual ?? {};
+    const isSameItem = key === wanted?.item.key && sort === wanted?.item.sort;
+    if (isSameItem && actual?.value === wanted?.value) continue;
+    const found = actual && `${key}${sort === undefined ? "" : `/${sort}`} = ${actual.value}`;
+    const due = wanted && `${itemName(wanted.item)} = ${wanted.value}`;
+    return `item ${index + 1} of the page is ${found ?? "missing"}, expected ${due ?? "no more items"}`;
+  }
+  const hasMore = remaining.length > expected.length;
+  return hasMore && page.last !== expected.at(-1)?.token
+    ? "more items match, but the pagination token does not point to the last item of the page"
+    : undefined;
+}
+
+function matches(
+  request: PageRequest,
+  { item, attributes }: VisibleItem,
+  indexKey: string | undefined,
+): boolean {
+  if (request.kind === "scan") return true;
+  if (indexKey === undefined)
+    return item.key === request.key && isWanted(request.wanted, item.sort);
+  return attributes?.[indexKey] !== undefined && String(attributes[indexKey]) === request.key;
+}

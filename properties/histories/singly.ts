@@ -41,7 +41,9 @@ export function requestsOf(operations: readonly Operation[]): readonly Operation
 /** What was answered last, if it says what became of the transaction. */
 function asOne(before: Operation, attempt: Operation): Operation {
   const isKnown = before.outcome === "ok" || before.error === "transaction-canceled";
-  const later = isKnown ? before : doubted(attempt);
+  // A rejected retry says nothing about an earlier attempt that got no response.
+const isStillOpen = before.outcome === "info" && attempt.outcome === "fail" && attempt.error !== "transaction-canceled";
+const later = isKnown || isStillOpen ? before : doubted(attempt);
   const { invoked, request, attempt: first, retryOf } = before;
   return { ...later, invoked, request, attempt: first, retryOf };
 }

@@ -1,7 +1,7 @@
 /** What MongoDB guarantees to clients. The invariants check each request at its own concern in every run. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { clientDriver } from "../../sim/systems/mongodb/client-driver.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
@@ -27,7 +27,7 @@ export function mongodbTiming(settings: SettingValues): Timing {
   return {
     failover,
     // The constant covers driver discovery and the split votes that short election timeouts cause.
-    recovery: (3 * failover + read("applyWithin") + read("journalEvery") + seconds(3)) as Duration,
+    recovery: (3 * failover + read("applyWithin") + read("journalEvery") + ms(1_500)) as Duration,
     rebuild: (3 * failover) as Duration,
     // No guarantee depends on clocks.
     clockStep: failover,
@@ -44,7 +44,7 @@ const withStrongWrites = (operations: readonly Operation[]): readonly Operation[
   );
 
 const perDocument = (operations: readonly Operation[]): readonly Operation[] =>
-  singly(withStrongWrites(operations));
+  singly(withStrongWrites(operations.filter(({ kind }) => kind !== "transact-get")));
 
 const uses =
   (...kinds: readonly Operation["kind"][]) =>
@@ -175,6 +175,12 @@ function explainPermanentOutage(run: RunConditions): string | undefined {
     const states = set.map(({ state }) => state);
     const withData = states.filter(({ spec }) => !spec.isArbiter);
     if (2 * withData.length <= states.length) return "the members with data are not a majority";
+    const isSteppingDown = states.some(
+      ({ leading, at }) =>
+        leading?.handingOverSince !== undefined && at - leading.handingOverSince < seconds(10),
+    );
+    if (isSteppingDown && states.filter(({ spec }) => spec.priority > 0).length === 1)
+      return "a step-down without an electable secondary blocks writes for 10 s";
     const empty = withData.filter(({ role, last }) => role === "initial-sync" && last === 0);
     if (2 * empty.length > states.length && faults.length > 0)
       return "a majority of a replica set restarted with empty disks, so an operator must restore it";

@@ -47,6 +47,12 @@ const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[
     };
   });
 
+/** A multi-row read outside a transaction runs at READ COMMITTED, so it can see the read-only anomaly. */
+function withoutAutocommitSnapshots(operations: readonly Operation[]): readonly Operation[] {
+const isInteractive = operations.some(({ kind }) => kind === "transaction");
+return asPrimaryHistory(operations.filter(({ kind }) => !isInteractive || kind !== "transact-get"));
+}
+
 const commitScope =
   "synchronous commits (on or remote_apply) under any fault except a disk that lies about flushes; other commits until a failover";
 const healingScope =
@@ -62,7 +68,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
   },
   {
     kind: "isolation",
-    property: onRewrittenHistory(transactionsSerializable, asPrimaryHistory),
+    property: onRewrittenHistory(transactionsSerializable, withoutAutocommitSnapshots),
     scope:
       "serializable transactions, across failovers in the same scope as linearizability; every level is always checked on each primary",
     isRelevant: ({ history }) => history.operations.some(({ parts }) => parts !== undefined),

@@ -24,8 +24,9 @@ export class ReferenceRows {
 
   commit(changes: readonly Change[], writer?: GraphNode): void {
     this.sequence += 1;
-    for (const change of changes)
-      this.versionsFor(change.key).push({ change, sequence: this.sequence, writer });
+    for (const change of changes) {
+if (!this.isNoOp(change)) this.versionsFor(change.key).push({ change, sequence: this.sequence, writer });
+}
   }
 
   read(key: string, snapshot = this.sequence): RowVersion {
@@ -46,9 +47,9 @@ export class ReferenceRows {
   addDependencies(
     node: GraphNode,
     reads: ReadonlyMap<string, RowVersion>,
-    writes: Iterable<string>,
+    changes: readonly Change[],
   ): readonly number[] | undefined {
-    for (const key of writes) {
+    for (const { key } of changes.filter((each) => !this.isNoOp(each))) {
       const { writer, readers = [] } = this.read(key);
       for (const earlier of [writer, ...readers]) earlier?.successors.push(node);
     }
@@ -66,7 +67,10 @@ export class ReferenceRows {
     return undefined;
   }
 
-  private versionsFor(key: string): RowVersion[] {
+  /** Deleting a missing row conflicts with nothing, not even a gap lock. */
+private isNoOp({ key, value }: Change): boolean { return value === undefined && this.read(key).change?.value === undefined; }
+
+private versionsFor(key: string): RowVersion[] {
     let versions = this.versions.get(key);
     if (versions === undefined)
       this.versions.set(key, (versions = [{ change: undefined, sequence: 0, writer: undefined }]));

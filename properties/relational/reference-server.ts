@@ -242,7 +242,7 @@ export class ReferenceServer {
       ? { id: request.kind === "commit" ? request.transaction : request.request, successors: [] }
       : undefined;
     const cycle =
-      node && this.rows.addDependencies(node, transaction?.reads ?? new Map(), writes.keys());
+      node && this.rows.addDependencies(node, transaction?.reads ?? new Map(), changes);
     this.rows.commit(changes, node);
     for (const { key } of changes) this.changed.add(key);
     return problem ?? (cycle && `the transactions r${cycle.join(", r")} form a dependency cycle`);

@@ -35,6 +35,7 @@ const optionalKinds: readonly MixKind[] = [
   "putIfAbsent",
   "conditionalPut",
   "conditionalUpdate",
+  "increment",
   "query",
   "scan",
   "transactWrite",
@@ -54,6 +55,8 @@ export function drawSharedItemTenants(
     opening: 3,
     amount: 1,
   };
+  // Some faults must hit an idle database, where no new write restarts replication.
+  const end = oneIn(random, 5) && { until: ms(wholeFrom(random, 400, 1_000)) };
   const count = drawIsolation === undefined ? 2 : 4;
   return Array.from({ length: count }, (_, index): Tenant => {
     const isInteractive = index >= 2;
@@ -86,6 +89,7 @@ export function drawSharedItemTenants(
     return {
       name: `app${index + 1}`,
       workload,
+      ...end,
       zones: Object.fromEntries(homes.map((zone) => [zone, 1])),
     };
   });

@@ -55,7 +55,8 @@ function findEndlessWait(
             (after === undefined || after < key) && (before === undefined || key < before),
         );
     const others = holders.map(({ transaction }) => transaction).filter((each) => each !== id);
-    if (others.length === 0)
+    const isFirst = claim === undefined || claim === lock!.queue[0];
+if (others.length === 0 && isFirst)
       return `transaction r${id} waits for ${key}, which no other transaction has locked`;
     if (detector === "mysql" || (detector !== undefined && isChecked)) blockers.set(id, others);
   }

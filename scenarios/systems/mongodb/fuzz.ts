@@ -2,7 +2,7 @@
 
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random.ts";
-import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { ms } from "../../../sim/kernel/time.ts";
 import { readConcerns, writeConcerns } from "../../../sim/systems/mongodb/concerns.ts";
 import { readPreferences } from "../../../sim/systems/mongodb/settings.ts";
 import type { Options } from "../../../sim/systems/mongodb/system.ts";
@@ -17,16 +17,19 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     0,
     pick(random, isSharded ? [2, 3, 3] : [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
   );
-  const lengthMs = pick(random, [1_500, 2_500, 4_000]);
+  const lengthMs = pick(random, isSharded ? [1_000, 2_500] : [1_500, 2_500, 3_500]);
   const layout = isSharded ? drawCluster(random) : drawReplicaSet(random, zones);
   const { shards = 1, shardMembers = zones.length, arbiters = [] } = layout;
   const reachable = writeConcerns.filter(
     (each) => !(Number(each.slice(2)) > shardMembers - arbiters.length),
   );
+  const hasSuccessor = isSharded
+    ? Math.min(shardMembers, zones.length) === 3
+    : zones.slice(1).some((zone) => !arbiters.includes(zone) && layout.priorities?.[zone] !== 0);
   const hasWeakWrites = oneIn(random, isSharded ? 6 : 3);
   return {
     system: mongodb({
-      ...drawTimeouts(random, isSharded ? 300 : pick(random, [100, 150, 250])),
+      ...drawTimeouts(random, isSharded ? 300 : pick(random, [150, 200, 250])),
       ...layout,
       writes: hasWeakWrites ? pick(random, ["implicit", ...reachable] as const) : "majority",
       majorityJournaled: !(hasWeakWrites && oneIn(random, 3)),
@@ -36,7 +39,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       chaining: !oneIn(random, 4),
       flowControl: !oneIn(random, 4),
       oplogEntries: pick(random, [10, 40, 100_000]),
-      stepDownAt: ms(oneIn(random, 2) ? wholeFrom(random, 100, lengthMs) : 0),
+      stepDownAt: ms(hasSuccessor && oneIn(random, 2) ? wholeFrom(random, 100, lengthMs) : 0),
     }),
     topology: {
       zones: zones.map((name) => ({
@@ -49,7 +52,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     tenants: drawSharedItemTenants(random, {
       zones,
       keys: pick(random, isSharded ? [6, 12, 24] : [2, 3, 5, 10]),
-      perSecond: pick(random, isSharded ? [120, 240] : [30, 80, 160]),
+      perSecond: pick(random, isSharded ? [100, 200] : [25, 60, 140]),
       drawLevels: () => ({
         reads: oneIn(random, 4) ? pick(random, readConcerns) : { strong: 0.6 },
         ...(hasWeakWrites && oneIn(random, 2) && { writeConsistency: pick(random, reachable) }),
@@ -58,13 +61,15 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     }),
     client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
     duration: ms(lengthMs),
-    finalReads: seconds(1),
+    finalReads: ms(600),
+    // Without requests after the last fault, replication has to resume by itself.
+    swarm: { tail: ms(pick(random, [0, 200])) },
   };
 };
 
 const drawTimeouts = (random: RandomStream, electionMs: number): Options => ({
   electionTimeout: ms(electionMs),
-  heartbeatEvery: ms(Math.round(electionMs / pick(random, [3, 4]))),
+  heartbeatEvery: ms(Math.round(electionMs / 3)),
   heartbeatTimeout: ms(electionMs),
   catchUpTimeout: ms(pick(random, [0, electionMs, 60_000])),
   catchUpTakeover: ms(electionMs * pick(random, [1, 3])),

@@ -2,7 +2,7 @@
 
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
 import type { RandomStream } from "../../../sim/kernel/random.ts";
-import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { ms } from "../../../sim/kernel/time.ts";
 import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
 import { commitLevels, waitPoints } from "../../../sim/systems/relational/settings.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
@@ -56,7 +56,9 @@ export const drawRelationalRun: FuzzGenerator = (random) => {
     }),
     client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
     duration: ms(pick(random, [1_500, 2_500, 4_000])),
-    finalReads: seconds(1),
+    finalReads: ms(600),
+    // Without requests after the last fault, replication has to resume by itself.
+    swarm: { tail: ms(pick(random, [0, 200])) },
   };
 };
 

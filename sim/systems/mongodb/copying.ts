@@ -1,44 +1,82 @@
 /**
- * A member that has lost its data, or is too far behind, gets all of it from the primary. Until then it neither
- * votes nor counts. As it may have forgotten a vote, it first hears from everybody which term it is.
+ * Initial sync: a member that has lost its data, or is too far behind, copies all of it from another member. Until
+ * then it neither votes nor counts. It may have forgotten a vote, so it first learns the term from every other member.
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { beginWith, bytesOfCopy, checkpoint, copyOfData } from "./journal.ts";
+import { majority } from "../../parts/quorum.ts";
+import { recordsBetween } from "../../parts/replicated-log.ts";
+import { timeOf } from "./entry.ts";
+import { beginWith, bytesOf, bytesOfCopy, checkpoint, copyOfData } from "./journal.ts";
 import type { Copy, MongoEffects } from "./messages.ts";
-import { termOf } from "./optime.ts";
-import { type MemberState, otherMembers } from "./state.ts";
+import { addEntry, applyUpTo } from "./oplog.ts";
+import { lsnOf } from "./optime.ts";
+import { hasLostData, type MemberState, otherMembers } from "./state.ts";
 
 export function beginInitialSync(state: MemberState, effects: MongoEffects): void {
   state.role = "initial-sync";
   state.source = undefined;
+  state.standing = undefined;
+  state.tailers.clear();
   effects.mark("initial-sync");
   askForCopy(state, effects);
 }
 
-/** Asked again with each round of heartbeats, for as long as there is no answer. */
+/** Runs with each round of heartbeats until a copy arrives. */
 export function askForCopy(state: MemberState, effects: MongoEffects): void {
-  const { primary, peers, role } = state;
-  if (role !== "initial-sync" || primary === undefined) return;
+  const { peers, role, spec, isCopied } = state;
+  if (role !== "initial-sync" || isCopied) return;
   if (!otherMembers(state).every(({ address }) => peers.has(address))) return;
-  effects.send(primary, { kind: "ask-copy" });
+  const source = spec.isArbiter ? state.self : chooseCopySource(state);
+  if (source === state.self) storeCopy(state, effects);
+  else if (source !== undefined) effects.send(source, { kind: "ask-copy" });
 }
 
+/**
+ * An election may need this member's vote, so it cannot wait for a primary. The newest oplog has every committed
+ * write, unless a majority has lost its data.
+ */
+function chooseCopySource(state: MemberState): Address | undefined {
+  const { peers, primary, self, setup, term } = state;
+  const status = primary === undefined ? undefined : peers.get(primary);
+  if (status?.isPrimary && status.term === term) return primary;
+  let [source, newest, lost] = [self, state.last, hasLostData(state) ? 1 : 0];
+  for (const [address, peer] of peers) {
+    if (peer.hasLostData) lost += 1;
+    if (peer.last > newest) [source, newest] = [address, peer.last];
+  }
+  return lost < majority(setup.members.length) ? source : undefined;
+}
+
+/** The copy includes uncommitted entries: the member may have acknowledged them, and their commit may need it. */
 export function onAskCopy(state: MemberState, from: Address, effects: MongoEffects): void {
-  const { leading, term, committed } = state;
-  // What an earlier primary committed is committed here once something of this term is.
-  if (leading?.isWritable !== true || termOf(committed) !== term) return;
+  const { term, log } = state;
+  if (hasLostData(state)) return;
   const data = copyOfData(state);
-  effects.send(from, { kind: "copy", term, data }, bytesOfCopy(data));
+  const entries = recordsBetween(log, lsnOf(data.at) + 1, log.last);
+  effects.send(from, { kind: "copy", term, data, entries }, bytesOfCopy(data) + bytesOf(entries));
 }
 
-export function onCopy(state: MemberState, { term, data }: Copy, effects: MongoEffects): void {
-  if (state.role !== "initial-sync" || term !== state.term) return;
+export function onCopy(state: MemberState, { term, data, entries = [] }: Copy, effects: MongoEffects): void {
+  if (state.role !== "initial-sync" || state.isCopied || term !== state.term) return;
+  // A delayed copy must not replace newer data.
+  if ((entries.length === 0 ? data.at : timeOf(entries.at(-1)!)) < state.last) return;
   beginWith(state, data);
+  for (const entry of entries) addEntry(state, entry);
+  applyUpTo(state, state.last);
+  storeCopy(state, effects);
+}
+
+function storeCopy(state: MemberState, effects: MongoEffects): void {
+  // It may have voted in this term before it lost its disk.
+  if (state.vote.term < state.term) state.vote = { term: state.term, for: state.self };
+  state.isCopied = true;
   checkpoint(state, effects);
 }
 
-/** The copy is on disk: from here on the member follows as others do. */
+/** Once the copy is on disk, the member replicates and votes like any other. */
 export function onCheckpointed(state: MemberState): void {
-  if (state.role === "initial-sync" && state.last > 0) state.role = "secondary";
+  if (!state.isCopied || state.journal.checkpoints) return;
+  delete state.isCopied;
+  state.role = state.spec.isArbiter ? "arbiter" : "secondary";
 }

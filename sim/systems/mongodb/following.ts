@@ -108,9 +108,10 @@ const askAgainAfter = ms(50);
 
 /** Says towards the primary how much of the oplog this member has. */
 export function report(state: MemberState, effects: MongoEffects): void {
-  const { source, self } = state;
+  const { source, self, term } = state;
   if (source === undefined) return;
-  effects.send(source, { kind: "position", member: self, has: countedAs(state), passed: 0 });
+  const position = { kind: "position", member: self, has: countedAs(state), passed: 0 } as const;
+  effects.send(source, term > termOf(position.has) ? { ...position, term } : position);
 }
 
 /** What a majority has is so here too, if it is in this member's history. */

@@ -5,7 +5,13 @@ import type { LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replicated-log.ts";
 import { learnCommitted } from "./following.ts";
 import type { Heartbeat, MongoEffects, Status } from "./messages.ts";
-import { isCatchingUp, type MemberState, otherMembers, primarySeenBy } from "./state.ts";
+import {
+  hasLostData,
+  isCatchingUp,
+  type MemberState,
+  otherMembers,
+  primarySeenBy,
+} from "./state.ts";
 import { notePrimary, noteTerm } from "./terms.ts";
 
 export function sendHeartbeats(state: MemberState, effects: MongoEffects): void {
@@ -28,17 +34,18 @@ function statusOf(state: MemberState): Status {
     last,
     lastAt: recordAt(log, log.last)?.at ?? (0 as LocalTime),
     committed,
+    ...(hasLostData(state) && { hasLostData: true }),
   };
 }
 
 export function onHeartbeat(
   state: MemberState,
   from: Address,
-  { kind, ...status }: Heartbeat,
+  status: Heartbeat,
   effects: MongoEffects,
 ): void {
   noteTerm(state, status.term, effects);
-  if (kind === "heartbeat") {
+  if (status.kind === "heartbeat") {
     effects.send(from, { kind: "heartbeat-reply", ...statusOf(state) }, heartbeatBytes);
     // A new primary: ask it at once, and not only with the next round.
     if (status.isPrimary && status.term === state.term && state.primary !== from) {
@@ -46,7 +53,7 @@ export function onHeartbeat(
     }
     return;
   }
-  state.peers.set(from, { ...status, heardAt: state.at });
+  state.peers.set(from, { heardAt: state.at, ...status });
   learnCommitted(state, status.committed, effects);
   if (status.isPrimary) notePrimary(state, status);
   const { leading } = state;

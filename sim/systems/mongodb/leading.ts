@@ -103,6 +103,6 @@ export function onMajorityTimer(state: MemberState, effects: MongoEffects): void
   if (silence >= electionTimeout && !buggy(state, "never-steps-down")) {
     return stepDown(state, effects);
   }
-  const wait = Math.max(1, electionTimeout - silence) as Duration;
+  const wait = (silence < electionTimeout ? electionTimeout - silence : electionTimeout) as Duration;
   effects.setTimer("majority-lost", wait, wait);
 }

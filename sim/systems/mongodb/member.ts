@@ -13,7 +13,7 @@ import { onElectionTimer, onRequestVote, onVote, onVoted, stand } from "./electi
 import { follow, followLater, onBatch, report } from "./following.ts";
 import { handOver, onStepDownAsked } from "./hand-over.ts";
 import { onHeartbeat, sendHeartbeats } from "./heartbeats.ts";
-import { flush, noteJournaled, readBack } from "./journal.ts";
+import { flush, noteCheckpointed, noteJournaled, readBack } from "./journal.ts";
 import { beginToWrite, catchUp, onMajorityTimer } from "./leading.ts";
 import type { MemberMessage, MongoEffects, MongoMessage, MongoRecord } from "./messages.ts";
 import { applyUpTo } from "./oplog.ts";
@@ -125,11 +125,10 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
   describe,
 
   start(self, setup, { records, restarted }, at, effects) {
-    const spec = setup.members.find(({ address }) => address === self)!;
     const state = newMember(self, setup, at);
     for (const record of records) readBack(state, record);
     state.term = Math.max(state.vote.term, termOf(state.last));
-    if (restarted && records.length === 0 && !spec.isArbiter) state.role = "initial-sync";
+    if (restarted && records.length === 0 ) state.role = "initial-sync";
     // A new replica set: whoever it was founded on stands at once.
     if (!restarted && self === setup.first) effects.setTimer("found", soon, soon);
     const { stepDownAt } = setup.config;
@@ -226,7 +225,9 @@ function onPersisted(state: MemberState, record: MongoRecord, effects: MongoEffe
       onUndone(state, record);
       return follow(state, effects);
     case "checkpoint":
-      onCheckpointed(state);
+      noteCheckpointed(state, record.entries);
+onCheckpointed(state);
+if (state.leading === undefined) report(state, effects); else advance(state, effects);
       return follow(state, effects);
   }
 }

@@ -113,6 +113,8 @@ export interface Position {
   readonly has: OpTime;
   /** How many members have passed it on. */
   readonly passed: number;
+  /** The member's term, if it is later than the term of `has`. */
+  readonly term?: number;
 }
 
 /** How a member is, and what it knows. */
@@ -122,6 +124,8 @@ export interface Status {
   readonly isPrimary: boolean;
   /** Of a new primary: it fetches what others have, and takes no writes yet. */
   readonly isCatchingUp: boolean;
+  /** It restarted with an empty disk and has not yet copied the data. */
+  readonly hasLostData?: true;
   readonly primary: PrimarySeen;
   readonly last: OpTime;
   /** When its newest entry was written, by the clock of the primary that wrote it. */
@@ -166,6 +170,8 @@ export interface Copy {
   readonly kind: "copy";
   readonly term: number;
   readonly data: DataCopy;
+  /** The oplog after `data`. */
+  readonly entries?: readonly Entry[];
 }
 
 /** All documents as one entry left them. */

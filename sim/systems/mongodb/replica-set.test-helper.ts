@@ -114,6 +114,14 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     lose: (kind: string, to: string): void => void lost.add(`${kind} ${to}`),
     find: (kind: string, to: string): void => void lost.delete(`${kind} ${to}`),
     crash: (name: string): void => void states.delete(name as Address),
+    /** Restarts a member with an empty disk. */
+    wipe(name: string): void {
+      const { self, setup } = states.get(name as Address)!;
+      const disk = { records: [], torn: undefined, restarted: true };
+      states.set(self, member.start(self, setup, disk, now as LocalTime, effectsOf(self)));
+    },
+    deliver: (from: string, to: string, message: MongoMessage): void =>
+      tell(to as Address, { kind: "message", from: from as Address, message }),
     state: (name: string): MemberState => states.get(name as Address)!,
     /** Who takes writes. */
     primaries: (): string[] =>

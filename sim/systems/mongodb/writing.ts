@@ -20,6 +20,7 @@ import {
   type Waiter,
 } from "./state.ts";
 import { noteTailed, sendNew, tellCommitted } from "./tailing.ts";
+import { noteTerm } from "./terms.ts";
 
 /** `isUrgent`: somebody waits for the journal. */
 export function writeEntry(
@@ -86,15 +87,18 @@ export function keepOplogMoving(state: MemberState, effects: MongoEffects): void
 export function onPosition(
   state: MemberState,
   from: Address,
-  { member, has, passed }: Position,
+  position: Position,
   effects: MongoEffects,
 ): void {
+  const { member, has, passed, term = termOf(has) } = position;
+  // A member that has voted in a later term must not help an old primary to commit.
+  if (state.leading !== undefined) noteTerm(state, term, effects);
   if (member === from) noteTailed(state, from, has, effects);
   const { leading, source, setup } = state;
   if (leading === undefined) {
     // On towards the primary.
     if (source !== undefined && source !== member && passed < setup.members.length) {
-      effects.send(source, { kind: "position", member, has, passed: passed + 1 });
+      effects.send(source, { ...position, passed: passed + 1 });
     }
     return;
   }

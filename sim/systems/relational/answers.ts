@@ -22,7 +22,8 @@ export function answerTo(request: Asked, { left, writes }: Transaction): Answer 
     return () => ({ kind: "done", request: asked, value: left.length });
   }
   if (request.kind !== "commit") {
-    return (version) => ({ kind: "done", request: asked, value: left[0], version });
+    const value = writes.get(nameOf(request))?.value;
+return (version) => ({ kind: "done", request: asked, value, version });
   }
   const values = [...left];
   return (version) => ({

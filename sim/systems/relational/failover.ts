@@ -13,7 +13,7 @@ import { emptyDatabase } from "./database.ts";
 import { apply, flush, rebuild } from "./disk.ts";
 import { addRecord, endOf, type Place } from "./log.ts";
 import type { Renew, Renewed, RequestVote, ServerEffects, Vote } from "./messages.ts";
-import { newStandbys } from "./replication.ts";
+import { newStandbys, requestLog } from "./replication.ts";
 import { cancelScans } from "./scans.ts";
 import { buggy, others, type ServerSetup, type ServerState } from "./state.ts";
 
@@ -75,6 +75,10 @@ export function onRenew(
     return effects.send(from, { kind: "renewed", timeline: state.timeline, sentAt: undefined });
   }
   keepLock(state, from, bytes, at);
+  // Late votes must not promote a server that has since extended another server's lock.
+  state.trial = undefined;
+  // An idle primary sends no records, so it would never notice the empty disk.
+  if (!state.isWhole && state.source === undefined) requestLog(state, from, effects);
   if (holder === from) return effects.send(from, { kind: "renewed", timeline, sentAt });
   // It has to remember whose the lock is, or could give it to two.
   effects.persist({ kind: "locked", for: from, renew: message });
@@ -211,8 +215,8 @@ export function onVote(
     return standIfElectable(state, effects);
   }
   if (isGranted && timeline === state.standing?.timeline) return count(state, from, at, effects);
-  // Whoever is told of a newer timeline stands for one above it next time.
-  if (state.leading === undefined && timeline > state.timeline) state.timeline = timeline;
+  // A later timeline ends this candidacy: its votes do not count for that timeline.
+  if (state.leading === undefined) hearOf(state, timeline, effects);
 }
 
 function count(state: ServerState, voter: Address, at: LocalTime, effects: ServerEffects): void {

@@ -51,7 +51,9 @@ export function onJobAnswer(
     for (let row = 0; isDelete && row < Number(answer.value); row += 1) {
       effects.mark("row-deleted-by-job");
     }
-  } else if (isServing(state, at)) {
+  } else if (isServing(state, at) && state.jobRetriedAt !== at) {
+// A retry that fails immediately would fail forever without time passing. The next interval runs the job.
+state.jobRetriedAt = at;
     effects.mark("job-run-again");
     run(state, index, at, effects);
   }

@@ -81,16 +81,7 @@ export function onStream(
   effects: ServerEffects,
 ): void {
   const { wal } = state;
-  if (!hasPlace(wal, after)) {
-    const { timeline } = state;
-    const misfit: Misfit = {
-      kind: "misfit",
-      timeline,
-      starts: [...wal.starts],
-      last: wal.log.last,
-    };
-    return effects.send(from, misfit);
-  }
+  if (!hasPlace(wal, after)) return requestLog(state, from, effects);
   let isNew = false;
   for (const record of records) {
     if (hasPlace(wal, record)) continue;
@@ -104,6 +95,15 @@ export function onStream(
   flush(state, effects);
   const isAwaited = records.some(({ level }) => level === "remote_write");
   if (!isNew || isAwaited) report(state, effects);
+}
+
+/** Asks the primary to stream from the last record that both logs share. */
+export function requestLog(
+  { wal, timeline }: ServerState,
+  primary: Address,
+  effects: ServerEffects,
+): void {
+  effects.send(primary, { kind: "misfit", timeline, starts: [...wal.starts], last: wal.log.last });
 }
 
 /** Tells the primary how far this standby is, as far as it is known to have the same log. */
@@ -153,9 +153,11 @@ export function onMisfit(
   const common = lastCommon(state.wal, misfit);
   standby.next = common + 1;
   standby.written = common;
-  standby.flushed = common;
-  standby.applied = common;
+  // The standby may have these records only in memory.
+  standby.flushed = Math.min(standby.flushed, common);
+  standby.applied = Math.min(standby.applied, common);
   sendNext(state, from, standby, effects);
+  watchStandbys(state, effects);
 }
 
 function watchStandbys(state: ServerState, effects: ServerEffects): void {
@@ -169,9 +171,11 @@ export function onResend(state: ServerState, _at: LocalTime, effects: ServerEffe
   state.isResending = false;
   const { leading, wal } = state;
   if (leading === undefined) return;
-  let isOpen = false;
+  // The report that a standby has applied a commit can be lost too.
+  const toApply = leading.committing.find(({ level }) => level === "remote_apply")?.lsn ?? 0;
+  let isOpen = toApply > 0;
   for (const [to, standby] of leading.standbys) {
-    if (standby.flushed < standby.checked) {
+    if (standby.flushed < standby.checked || standby.applied < Math.min(toApply, standby.checked)) {
       standby.misses += 1;
       if (standby.misses <= patience || standby.misses % patience === 0) {
         standby.next = standby.flushed + 1;

@@ -150,6 +150,10 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
       for (const finish of held) finish();
     },
     crash: (name: string): void => void states.delete(name as Address),
+    wipe: (name: string): void => void disks.delete(name as Address),
+    /** Delivers a message that the network has delayed. */
+    deliver: (from: string, to: string, message: RelationalMessage): void =>
+      tell(to as Address, { kind: "message", from: from as Address, message }),
     restart: (name: string): void => start(name as Address, true),
     /** Who is the primary, though it may not have begun to serve. */
     primaries: (): string[] => withData.filter((name) => stateOf(name)?.leading !== undefined),

@@ -111,6 +111,7 @@ export interface ServerState {
   standing: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   /** Absent: none. */
   jobsRun?: number;
+jobRetriedAt?: LocalTime;
   /** Up to where a VACUUM freezes rows. Absent: none runs. */
   vacuum?: { readonly freezes: number };
   readonly turns: ReplayWindow;

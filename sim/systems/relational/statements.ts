@@ -159,7 +159,8 @@ export function write(database: Database, transaction: Transaction, asked: Write
   const value = valueAfter(asked, before);
   const of = asked.sort === undefined && asked.table === undefined ? undefined : rowKeyOf(asked);
   const bytes = "bytes" in asked ? asked.bytes : 0;
-  const attributes = asked.kind === "put" ? asked.attributes : (own ?? newest)?.attributes;
+  const kept = before === undefined ? undefined : (own ?? newest)?.attributes;
+  const attributes = asked.kind === "put" ? asked.attributes : kept;
   writes.set(key, { key, value, bytes, of, attributes });
   if (value !== before) left.push(value);
   return { kind: "done", value, position: 0 };

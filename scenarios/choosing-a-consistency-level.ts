@@ -17,13 +17,36 @@ const clockError = seconds(0);
 const slower = (measure: string, atLeast: number, than: string, why: string) =>
   holds(timesThatOf(than, measure, { atLeast }, "More answers take longer.", why));
 
+const neverStale = holds(
+  within(
+    "staleReads",
+    { atMost: 0 },
+    "No read misses a write that was acknowledged before it began.",
+    "two of three overlap any other two",
+  ),
+);
+
+/**
+ * A read is stale only if it arrives within a fraction of a millisecond after a write to its key. The
+ * main workload has less than one such read per run. This one has about 20.
+ */
+const hotKey = {
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 1_500 }),
+    writes: 0.5,
+    reads: "strong",
+    keys: uniformKeys({ keys: 1 }),
+  }),
+  duration: seconds(3),
+};
+
 export default scenario({
   name: "choosing-a-consistency-level",
   topic: "consistency",
   question:
     "In Cassandra each request says how many replicas must answer: what does each level cost, and what does it spare?",
   answer: ({ figure }) => [
-    `A read takes ${figure("eventualReadLatencyP50", "ONE")} at ONE, and ${figure("staleReads", "ONE")} of them are stale; at QUORUM it takes ${figure("eventualReadLatencyP50", "QUORUM")}, and none is.`,
+    `A read takes ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM; on a hot key, ${figure("staleReads", "ONE, hot key")} of reads are stale at ONE and none at QUORUM.`,
     "Two quorums share a replica, and a single one may have missed the newest write.",
   ],
   source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
@@ -51,7 +74,6 @@ export default scenario({
       expect: [
         holds(allServed),
         holds(cassandraReplicasConverge),
-        breaks(noStaleReads, "the one replica that answers need not have the write yet"),
         reached("write-acknowledged", 800),
       ],
     },
@@ -61,14 +83,7 @@ export default scenario({
       expect: [
         holds(allServed),
         holds(cassandraReplicasConverge),
-        holds(
-          within(
-            "staleReads",
-            { atMost: 0 },
-            "No read misses a write that was acknowledged before it began.",
-            "two of three overlap any other two",
-          ),
-        ),
+        neverStale,
         slower("writeLatencyP50", 1.2, "ONE", "the second of three answers"),
         slower("eventualReadLatencyP50", 1.5, "ONE", "the answer of another zone"),
       ],
@@ -84,6 +99,21 @@ export default scenario({
     {
       system: dynamodb(),
       expect: [holds(allServed), holds(noStaleReads)],
+    },
+    {
+      name: "ONE, hot key",
+      system: cassandraAt("ONE", { clockError }),
+      ...hotKey,
+      expect: [
+        holds(allServed),
+        breaks(noStaleReads, "the one replica that answers need not have the write yet"),
+      ],
+    },
+    {
+      name: "QUORUM, hot key",
+      system: cassandraAt("QUORUM", { clockError }),
+      ...hotKey,
+      expect: [holds(allServed), neverStale],
     },
   ],
 });

@@ -94,6 +94,7 @@ for (const name of scenarioNames) {
       t.is(scenario.name, name);
       const text = `${golden(scenario)}\n`;
       t.regex(text, /^ {2}answer: \S.*\.$/m, "the question has an answer");
+      t.notRegex(text, /^seed \d+ {2}(?!holds )/m, "the scenario holds on every golden seed");
       const file = new URL(`./golden/${name}.txt`, here);
       if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
       t.true(existsSync(file), "no golden yet: run `npm run golden`");

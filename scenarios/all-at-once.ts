@@ -12,7 +12,7 @@ import { restart } from "../sim/faults/restart.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { region } from "../sim/systems/dynamodb/hardware.ts";
 import { holds, reached, scenario } from "./scenario.ts";
-import { fleet } from "./systems/dynamodb.ts";
+import { type FleetOptions, fleet } from "./systems/dynamodb.ts";
 
 /**
  * Small enough to be copied, and close enough to its limit to be split, within seconds. A node that
@@ -30,6 +30,35 @@ const hurried = {
   nodeWriteCapacity: 150,
   balanceAfter: seconds(2),
 };
+
+const faults = [
+  crash({ machine: "storage-a-1", from: seconds(4), until: seconds(24) }),
+  restart({ machine: "storage-b-2", from: seconds(8), until: seconds(10) }),
+];
+
+const update = { node: "storage-b-2", at: seconds(7.5) };
+
+const createFleet = (changes: Partial<FleetOptions> = {}) =>
+  fleet({
+    tables: [
+      { name: "orders", capacity: { mode: "on-demand" }, partitions: 4, bytes: 480_000_000 },
+    ],
+    updates: [update],
+    ...hurried,
+    ...changes,
+  });
+
+const expectations = [
+  holds(acknowledgedWritesSurvive),
+  holds(linearizable),
+  holds(groupsAreWhole),
+  holds(routesConverge),
+  holds(replicasConverge),
+  holds(archiveIsWhole),
+  reached("split-applied", 3),
+  reached("log-replica-joined"),
+  reached("replica-healed"),
+];
 
 /** A split, a node lost, replicas built anew and a node updated, in faults of the seed's own. */
 export default scenario({
@@ -60,36 +89,27 @@ export default scenario({
     valueBytes: 4_000,
     table: "orders",
   }),
-  faults: [
-    crash({ machine: "storage-a-1", from: seconds(4), until: seconds(24) }),
-    restart({ machine: "storage-b-2", from: seconds(8), until: seconds(10) }),
-  ],
+  faults,
   swarm: { intensity: 1 },
   duration: seconds(30),
   seeds: { first: 1, count: 20 },
 
   cases: [
+    // Here the random faults decide whether a move or a drain completes.
+    { system: createFleet(), expect: expectations },
     {
-      system: fleet({
-        tables: [
-          { name: "orders", capacity: { mode: "on-demand" }, partitions: 4, bytes: 480_000_000 },
-        ],
-        updates: [{ node: "storage-b-2", at: seconds(7.5) }],
-        ...hurried,
+      name: "overloaded nodes",
+      system: createFleet({
+        // A partition takes 90 WCU. After a split its node is still overloaded, and one half fits elsewhere.
+        nodeWriteCapacity: 100,
+        // Random faults end at 25 s, so none interrupts the second update.
+        updates: [update, { node: "storage-c-3", at: seconds(27) }],
       }),
-      expect: [
-        holds(acknowledgedWritesSurvive),
-        holds(linearizable),
-        holds(groupsAreWhole),
-        holds(routesConverge),
-        holds(replicasConverge),
-        holds(archiveIsWhole),
-        reached("split-applied", 3),
-        reached("log-replica-joined"),
-        reached("replica-healed"),
-        reached("node-drained"),
-        reached("move-done"),
+      faults: [
+        ...faults,
+        restart({ machine: "storage-c-3", from: seconds(27.5), until: seconds(29.5) }),
       ],
+      expect: [...expectations, reached("node-drained"), reached("move-done")],
     },
   ],
 });

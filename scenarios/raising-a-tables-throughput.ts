@@ -71,7 +71,10 @@ const intervals = {
 } as const;
 const end = 38;
 
-/** What the item's partition has, and all that the other seven are asked. */
+/**
+ * The hot partition's capacity plus the traffic to the other seven. The bounds allow for the noise of
+ * one seed; `baselines/across-seeds.test.ts` bounds the mean.
+ */
 const admitted = (interval: "raised" | "lowered", share: number) => {
   const expected = share + (others * 7) / 8;
   return within(

@@ -66,6 +66,7 @@ const joined = "six empty servers";
  * Six servers joined 21 with `auto_bootstrap` off: they took over their share of the keys at once, and had none of the
  * rows. Monzo published no shares. Those expected here are worked out: of 27 servers 6 are empty, so that a majority
  * of a key's three copies is empty for 11.5 % of the keys, and both servers that a read asks are for 4.3 %.
+ * The bounds below allow for the noise of one seed; `baselines/across-seeds.test.ts` bounds the mean.
  */
 export default scenario({
   name: "six-empty-servers-of-2019",

@@ -3,7 +3,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { alwaysOn } from "../properties/always-on.ts";
+import { messagesConserved } from "../properties/invariants/messages-conserved.ts";
+import type { SystemChecks } from "../properties/system-checks.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 
@@ -54,11 +55,18 @@ const withoutComments = (text: string): string =>
     .replaceAll(/\/\*[\s\S]*?\*\//g, (comment) => comment.replaceAll(/[^\n]/g, ""))
     .replaceAll(/(^|\s)\/\/.*$/gm, "");
 
-test("every invariant of a system's folder, and those for any system, watch every run", (t) => {
+test("every invariant of a system's folder, and those for any system, watch every run", async (t) => {
   const inFolder = filesUnder("properties")
     .filter((file) => file.includes("/invariants/"))
     .map((file) => file.replace(/^.*\//, "").replace(".ts", ""));
-  t.deepEqual(alwaysOn.map(({ name }) => name).sort(compare), inFolder.sort(compare));
+  const declared = new Set([messagesConserved.name]);
+  for (const file of pure.filter((path) => /^properties\/[^/]+\/checks\.ts$/.test(path))) {
+    const exported: Record<string, Partial<SystemChecks>> = await import(`../${file}`);
+    for (const { name } of Object.values(exported).flatMap(({ invariants = [] }) => invariants)) {
+      declared.add(name);
+    }
+  }
+  t.deepEqual([...declared].sort(compare), inFolder.sort(compare));
 });
 
 test("counts that people read are followed by the right form: 1 item, 2 items", (t) => {

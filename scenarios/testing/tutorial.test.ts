@@ -24,13 +24,13 @@ test("every block of the tutorial is a test that passes [long]", (t) => {
   t.regex(printed, /# fail 0\n/);
 });
 
-test("whatever the tutorial's table of arbitraries names is there [long]", async (t) => {
+test("whatever the tutorial's table of arbitraries names is there", async (t) => {
   const api: Readonly<Record<string, unknown>> = { ...(await import("./api.ts")) };
   const rows = [...page.matchAll(/^\| `(\w+)\(/gm)].map(([, name = ""]) => name);
   t.true(rows.length >= 7);
   for (const name of rows) t.is(typeof api[name], "function", name);
 });
 
-test("the first property gives nothing back, as the types of node:test, vitest and jest demand [long]", (t) => {
+test("the first property gives nothing back, as the types of node:test, vitest and jest demand", (t) => {
   t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

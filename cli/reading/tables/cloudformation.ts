@@ -27,8 +27,13 @@ const shapes: Readonly<Record<string, (properties: Part) => Part>> = {
   "AWS::DynamoDB::Table": (properties) => properties,
   "AWS::DynamoDB::GlobalTable": globalTable,
   "AWS::Serverless::SimpleTable": ({ PrimaryKey, ...properties }) => {
-    const { Name = "id" } = partOf(PrimaryKey);
-    return { ...properties, KeySchema: [{ AttributeName: Name, KeyType: "HASH" }] };
+    const { Name = "id", Type = "String" } = partOf(PrimaryKey);
+    return {
+      ...properties,
+      // SAM writes String, Number and Binary for S, N and B.
+      AttributeDefinitions: [{ AttributeName: Name, AttributeType: String(Type)[0] }],
+      KeySchema: [{ AttributeName: Name, KeyType: "HASH" }],
+    };
   },
 };
 

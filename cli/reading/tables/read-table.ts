@@ -7,9 +7,10 @@ import { systemReason, UsageError } from "../../usage-error.ts";
 import { kindOf } from "../file-kind.ts";
 import { isObject, jsonIn } from "../stored-parts.ts";
 import { readText } from "../text-file.ts";
-import { nameIn, type Part, partOf, tableOfShape } from "./api-shape.ts";
+import { nameIn, type Part, partOf } from "./api-shape.ts";
 import { type FoundTable, tablesInTemplate } from "./cloudformation.ts";
 import { isTerraform, tablesInTerraform } from "./terraform.ts";
+import { validateTable } from "./validate-table.ts";
 import { isWorkbench, tablesInModel } from "./workbench.ts";
 import { yamlIn } from "./yaml-text.ts";
 
@@ -24,14 +25,14 @@ const expected =
 export function readTable(io: Io, given: string): DescribedTable {
   const { from, wanted, found } = foundBy(io, given);
   const { shape } = chosenOf(found, from, wanted);
-  return tableOfShape(shape, from);
+  return validateTable(shape, from).described;
 }
 
 /** Every table that a file describes, in the shape of the API; or the one behind "#". */
 export function readTableShapes(io: Io, given: string): readonly Part[] {
   const { from, wanted, found } = foundBy(io, given);
   const chosen = wanted === undefined ? found : [chosenOf(found, from, wanted)];
-  return chosen.map(({ shape }) => shape);
+  return chosen.map(({ shape }) => validateTable(shape, from).request);
 }
 
 function foundBy(io: Io, given: string) {

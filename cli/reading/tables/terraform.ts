@@ -38,6 +38,10 @@ function shapeOf(table: Part, name: string): Part {
     TableName: table.name ?? name,
     TableArn: table.arn,
     ...commonOf(table),
+    AttributeDefinitions: partsIn(table.attribute).map((each) => ({
+      AttributeName: each.name,
+      AttributeType: each.type,
+    })),
     BillingMode: table.billing_mode ?? "PROVISIONED",
     GlobalSecondaryIndexes: partsIn(table.global_secondary_index).map(indexOf),
     LocalSecondaryIndexes: partsIn(table.local_secondary_index).map((index) =>

@@ -11,6 +11,7 @@ export const tablesInModel = ({ DataModel }: Part): readonly FoundTable[] =>
     shape: {
       ...table,
       ...commonOf(table),
+      AttributeDefinitions: listKeyAttributes(table),
       GlobalSecondaryIndexes: partsIn(table.GlobalSecondaryIndexes).map((index) => ({
         ...index,
         // Not every release of the Workbench writes down an index's own.
@@ -18,6 +19,14 @@ export const tablesInModel = ({ DataModel }: Part): readonly FoundTable[] =>
       })),
     },
   }));
+
+function listKeyAttributes(table: Part): readonly Part[] | undefined {
+  const attributes = [table, ...partsIn(table.GlobalSecondaryIndexes)]
+    .flatMap(({ KeyAttributes }) => partsIn(Object.values(partOf(KeyAttributes))))
+    .filter(({ AttributeName }) => AttributeName !== undefined);
+  if (attributes.some(({ AttributeType }) => AttributeType === undefined)) return undefined;
+  return [...new Map(attributes.map((each) => [each.AttributeName, each])).values()];
+}
 
 function commonOf(of: Part): Part {
   const { PartitionKey, SortKey } = partOf(of.KeyAttributes);

@@ -35,3 +35,7 @@ test("a share may stand in per cent", (t) => {
     undefined,
   ]);
 });
+
+test("a rate accepts d for a day, as a duration does", (t) => {
+  t.is(parseRate("86400/d"), 1);
+});

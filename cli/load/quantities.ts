@@ -24,6 +24,7 @@ const perSecond: Readonly<Record<string, number>> = {
   minute: 60,
   h: 3_600,
   hour: 3_600,
+  d: 86_400,
   day: 86_400,
 };
 

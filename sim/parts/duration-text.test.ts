@@ -4,6 +4,8 @@ import { minutes, ms, seconds, us } from "../kernel/time.ts";
 import { formatDuration, parseDuration } from "./duration-text.ts";
 
 test("lengths of time are read in hours, minutes, seconds, milliseconds and microseconds", (t) => {
+  t.is(parseDuration("1d"), minutes(1_440));
+  t.is(parseDuration("1.5 d"), minutes(2_160));
   t.is(parseDuration("2h"), minutes(120));
   t.is(parseDuration("3min"), minutes(3));
   t.is(parseDuration("2s"), seconds(2));

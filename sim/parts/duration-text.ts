@@ -8,12 +8,15 @@ const units: readonly (readonly [name: string, micros: number])[] = [
   ["us", 1],
 ];
 
-/** "2s", "150ms", "0.5 s", "20us" or "20µs"; undefined for anything else. Whole µs, not negative. */
+/** Days are parsed but not printed: stored settings say "24h". */
+const parsedUnits: typeof units = [["d", 86_400_000_000], ...units];
+
+/** "1d", "2s", "150ms", "0.5 s", "20us" or "20µs"; undefined for anything else. Whole µs, not negative. */
 export function parseDuration(text: string): Duration | undefined {
-  const parts = /^(\d+(?:\.\d+)?)\s*(h|min|s|ms|us|µs)$/.exec(text.trim());
+  const parts = /^(\d+(?:\.\d+)?)\s*(d|h|min|s|ms|us|µs)$/.exec(text.trim());
   if (parts === null) return undefined;
   const [, digits = "", name = ""] = parts;
-  const micros = units.find(([unit]) => unit === name.replace("µ", "u"))?.[1] ?? 1;
+  const micros = parsedUnits.find(([unit]) => unit === name.replace("µ", "u"))?.[1] ?? 1;
   const length = Math.round(Number(digits) * micros);
   return Number.isSafeInteger(length) ? (length as Duration) : undefined;
 }

@@ -10,6 +10,8 @@ import { UsageError } from "./usage-error.ts";
 export interface ExploreFlags {
   readonly machines?: string;
   readonly operations?: string;
+  readonly writes?: string;
+  readonly delays?: string;
   readonly firings?: string;
   readonly crashes?: string;
   readonly drops?: string;
@@ -43,9 +45,14 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
   const changes = parseChanges([...set, ...(bug === undefined ? [] : [`bug=${bug}`])]);
   checkChanges(scenario, changes);
   const machines = parseCount("--machines", flags.machines, { least: 2, most: 7, usual: 3 });
+  const group = laidOut(scenario, flags.machines === undefined ? undefined : machines, changes);
+  const usual = group.deployment === undefined ? 2 : 3;
+  const operations = parseCount("--operations", flags.operations, { least: 0, most: 16, usual });
   const options: ExploreOptions = {
-    operations: parseCount("--operations", flags.operations, { least: 0, most: 16, usual: 2 }),
+    operations,
+    ...readWrites(group, operations, flags.writes),
     bounds: {
+      ...readDelays(group, flags.delays),
       firings: parseCount("--firings", flags.firings, { least: 0, most: 100, usual: 1 }),
       crashes: parseCount("--crashes", flags.crashes, { least: 0, most: 100, usual: 0 }),
       losses: parseCount("--drops", flags.drops, { least: 0, most: 100, usual: 0 }),
@@ -56,26 +63,59 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
     },
     order,
   };
-  const group = laidOut(scenario, machines, changes);
+  if (options.bounds.crashes > 0 && countMachines(group) < group.players.length) {
+    throw new UsageError(
+      `--crashes needs one role per machine, but roles of ${scenario.name} share a machine`,
+    );
+  }
   refuseOtherSize(scenario, group, flags.machines);
   const asked = { scenario: scenario.name, group, changes };
-  return { ...asked, options, flags, replay: replayOf({ ...asked, options }) };
+  return { ...asked, options, flags, replay: replayOf({ ...asked, options, flags }) };
+}
+
+export const countMachines = ({ deployment, players }: LaidOutGroup): number =>
+  deployment?.machines ?? players.length;
+
+function readWrites(
+  { deployment }: LaidOutGroup,
+  operations: number,
+  text: string | undefined,
+): { writes?: number } {
+  if (deployment !== undefined) {
+    return {
+      writes: parseCount("--writes", text, {
+        least: 0,
+        most: operations,
+        usual: Math.floor(operations / 2),
+      }),
+    };
+  }
+  if (text === undefined) return {};
+  throw new UsageError(
+    "--writes does not apply to a system that defines its own clients; use --operations",
+  );
+}
+
+/** Without a delay bound, three operations of a quorum protocol have too many orders to complete. */
+function readDelays({ deployment }: LaidOutGroup, text: string | undefined): { delays?: number } {
+  if (text === "any" || (text === undefined && deployment === undefined)) return {};
+  return { delays: parseCount("--delays", text, { least: 0, most: 100, usual: 2 }) };
 }
 
 /** Else a verdict on one machine would be taken for one on five. */
-function refuseOtherSize(
-  { name }: Scenario,
-  { isFixed, players }: LaidOutGroup,
-  asked: string | undefined,
-): void {
-  if (!isFixed || asked === undefined || Number(asked) === players.length) return;
-  const size = countOf(players.length, "machine");
+function refuseOtherSize({ name }: Scenario, group: LaidOutGroup, asked: string | undefined): void {
+  if (asked === undefined || Number(asked) === countMachines(group)) return;
+  const size = countOf(countMachines(group), "machine");
   throw new UsageError(
     `--machines is "${asked}": the system of ${name} always has ${size}; leave --machines out`,
   );
 }
 
-function laidOut(scenario: Scenario, machines: number, changes: Changes): ExploreRequest["group"] {
+function laidOut(
+  scenario: Scenario,
+  machines: number | undefined,
+  changes: Changes,
+): ExploreRequest["group"] {
   try {
     return smallGroupOf(scenario, machines, changes);
   } catch (error) {
@@ -85,13 +125,18 @@ function laidOut(scenario: Scenario, machines: number, changes: Changes): Explor
 
 function replayOf({
   scenario,
-  group: { isFixed = false, players },
-  options: { operations, bounds, limit, order },
+  group,
+  flags,
+  options: { operations, writes, bounds, limit, order },
   changes,
-}: Omit<ExploreRequest, "flags" | "replay">): string {
+}: Omit<ExploreRequest, "replay">): string {
   const words = ["npx", "quorate", "explore", scenario];
-  if (!isFixed) words.push("--machines", `${players.length}`);
+  const isSized = group.deployment === undefined ? !group.isFixed : flags.machines !== undefined;
+  if (isSized) words.push("--machines", `${countMachines(group)}`);
   words.push("--operations", `${operations}`);
+  if (writes !== undefined) words.push("--writes", `${writes}`);
+  const delays = bounds.delays ?? flags.delays;
+  if (delays !== undefined) words.push("--delays", `${delays}`);
   words.push("--firings", `${bounds.firings}`);
   if (bounds.crashes > 0) words.push("--crashes", `${bounds.crashes}`);
   if (bounds.losses > 0) words.push("--drops", `${bounds.losses}`);

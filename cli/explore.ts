@@ -4,7 +4,12 @@ import { type Exploration, explore } from "../scenarios/model-checker/explore.ts
 import { findScenario } from "./catalogue.ts";
 import { type CommandFile, command, examples } from "./command.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
-import { type ExploreFlags, type ExploreRequest, readExploration } from "./explore-request.ts";
+import {
+  countMachines,
+  type ExploreFlags,
+  type ExploreRequest,
+  readExploration,
+} from "./explore-request.ts";
 import type { Io } from "./io.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { printable, printableJson } from "./printable.ts";
@@ -15,10 +20,18 @@ import { fields, paintFor, widthOf } from "./terminal.ts";
 /** `quorate explore`: every order of events in a small group, and the shortest that goes wrong. */
 export const exploreCommand: CommandFile = (io, done) =>
   command(io, "explore", "try every order of events in a small group, within a bound")
-    .argument("<scenario>", "its name, as `quorate list` shows it: one of a single group")
+    .argument("<scenario>", "a scenario of one DynamoDB replication group, or a protocol file")
     .optionsGroup("Options:")
-    .option("--machines <n>", "replicas, one a machine; default 3")
-    .option("--operations <n>", "puts and strong gets of one key, in turns; default 2")
+    .option("--machines <n>", "replicas, one per machine; default 3, or your protocol's topology")
+    .option(
+      "--operations <n>",
+      "puts and strong gets of one key; default 2, or 3 for your protocol",
+    )
+    .option("--writes <n>", "your protocol: how many of them are puts; default half, rounded down")
+    .option(
+      "--delays <n|any>",
+      "how often a link or disk may stall; default any, or 2 for your protocol",
+    )
     .option("--firings <n>", "how often a timer may fire, in all; default 1")
     .option("--crashes <n>", "how often a machine may crash, in all; default 0")
     .option("--drops <n>", "how many messages may get lost; default 0")
@@ -55,7 +68,7 @@ export const exploreCommand: CommandFile = (io, done) =>
     });
 
 const about = `
-It begins with a group that has just elected its first leader and is at rest. From then on messages
+It begins with the roles started and at rest (in DynamoDB, with a leader). From then on messages
 arrive, disks finish writes, timers fire, machines crash and come back, and two clients ask, in
 every order. There is one clock, which moves when a timer fires: to the earliest instant at which
 it may. So timers are never early and may be late, and clocks do not drift. Answers reach clients,
@@ -84,9 +97,13 @@ function exploreOne(io: Io, request: ExploreRequest): ExitCode {
   return exitCode[verdictOf(found)];
 }
 
-const verdictOf = ({ broken, stoppedBy }: Exploration): "holds" | "broken" | "unknown" => {
+const verdictOf = ({
+  broken,
+  stoppedBy,
+  unchecked,
+}: Exploration): "holds" | "broken" | "unknown" => {
   if (broken !== undefined) return "broken";
-  return stoppedBy === undefined ? "holds" : "unknown";
+  return stoppedBy === undefined && unchecked === undefined ? "holds" : "unknown";
 };
 
 function asDocument(request: ExploreRequest, found: Exploration) {
@@ -95,10 +112,12 @@ function asDocument(request: ExploreRequest, found: Exploration) {
   const { states, transitions, depth, stoppedBy, localStates, marks, broken } = found;
   return {
     verdict: verdictOf(found),
-    sentence: sentenceOf(found),
+    sentence: sentenceOf(found, request),
     scenario,
-    machines: group.players.length,
+    machines: countMachines(group),
     operations,
+    writes: options.writes,
+    skippedInvariants: group.deployment?.skippedInvariants,
     bounds,
     order,
     changes,
@@ -117,7 +136,7 @@ function asDocument(request: ExploreRequest, found: Exploration) {
 function asText(io: Io, request: ExploreRequest, found: Exploration): string {
   const paint = paintFor(io.out, io, request.flags.color);
   const verdict = verdictOf(found);
-  const last = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentenceOf(found))}\n`;
+  const last = `verdict: ${paint.verdict[verdict](paint.bold(verdict))} — ${printable(sentenceOf(found, request))}\n`;
   if (request.flags.quiet) return last;
   const counts = fields(linesOf(request, found), widthOf(io.out));
   const path = found.broken === undefined ? "" : `\n${pathOf(found.broken.steps)}\n`;
@@ -130,21 +149,23 @@ function linesOf(
 ): readonly (readonly [string, string])[] {
   const { operations, bounds, order } = options;
   const { states, transitions, depth, localStates, marks } = found;
+  const writes = options.writes === undefined ? "" : ` (${countOf(options.writes, "write")})`;
+  const delays = bounds.delays === undefined ? "" : `, ${countOf(bounds.delays, "delay")}`;
   return [
     [
       "explored",
-      `${scenario}: ${countOf(group.players.length, "machine")}, ${countOf(operations, "operation")}`,
+      `${scenario}: ${countOf(countMachines(group), "machine")}, ${countOf(operations, "operation")}${writes}`,
     ],
     [
       "within",
-      `${countOf(bounds.firings, "timer firing")}, ${countOf(bounds.crashes, "crash", "crashes")}, ${countOf(bounds.losses, "lost message")}; messages in ${order === "sent" ? "the order sent" : "any order"}`,
+      `${countOf(bounds.firings, "timer firing")}, ${countOf(bounds.crashes, "crash", "crashes")}, ${countOf(bounds.losses, "lost message")}${delays}; messages in ${order === "sent" ? "the order sent" : "any order"}`,
     ],
     ["bound", boundOf(found)],
     [
       "states",
       `${countText(states)} distinct, of ${countText(localStates)} states of single replicas`,
     ],
-    ["reached", marks.join(", ")],
+    ...(marks.length === 0 ? [] : [["reached", marks.join(", ")] as const]),
     ["steps", `${countText(transitions)} tried, ${countText(depth)} to the furthest state`],
   ];
 }
@@ -167,13 +188,19 @@ function pathOf(steps: readonly (readonly string[])[]): string {
     .join("");
 }
 
-function sentenceOf({ broken, stoppedBy, states }: Exploration): string {
+function sentenceOf(
+  { broken, stoppedBy, states, unchecked }: Exploration,
+  { group }: ExploreRequest,
+): string {
   if (broken !== undefined) {
     const { property, reason, steps } = broken;
     return `${property} breaks after ${countOf(steps.length, "step")}: ${reason}.`;
   }
   const seen = `no check fails in any of ${countOf(states, "state")}`;
-  return stoppedBy === undefined
-    ? `${seen}, which are all there are within the bound.`
-    : `${seen}, but there are more: the search stopped by --${stoppedBy}.`;
+  if (stoppedBy !== undefined)
+    return `${seen}, but there are more: the search stopped by --${stoppedBy}.`;
+  if (unchecked !== undefined) return `${seen}, but ${unchecked}.`;
+  const skipped = group.deployment?.skippedInvariants.map((name) => `, not ${name}`).join("");
+  const scope = skipped === undefined ? "" : ` Only linearizability was checked${skipped}.`;
+  return `${seen}, which are all there are within the bound.${scope}`;
 }

@@ -4,7 +4,7 @@ import type { Value } from "../../sim/parts/condition.ts";
 export interface Call {
   readonly kind: "put" | "get";
   /** `info`: it was answered, but nobody knows what became of it. */
-  readonly state: "waiting" | "open" | "ok" | "info";
+  readonly state: "waiting" | "open" | "ok" | "info" | "fail";
   /** How many answers there had been when it was asked for. */
   readonly asked: number;
   /** The answer's place among all answers, from 1; 0: there is none. */

@@ -15,23 +15,52 @@ interface Asked {
   readonly calls: readonly Call[];
 }
 
-/** So many operations, puts and strong gets in turns, on so many roles. */
-export function clientEnvironment(operations: number, members: number): Environment<Asked> {
+export interface ClientOptions {
+  /** How many of the operations are puts. Default: half, rounded up. */
+  readonly writes?: number | undefined;
+  /** Indexes of the roles that accept requests. Default: all. */
+  readonly entries?: readonly number[];
+}
+
+/** One client puts and the other gets, `operations` times in total. */
+export function clientEnvironment(
+  operations: number,
+  members: number,
+  { writes = Math.ceil(operations / 2), entries }: ClientOptions = {},
+): Environment<Asked> {
   const one = oneOfEach<Asked>(({ calls }) => callsText(calls));
+  const failures = new Map<Asked, string | undefined>();
+  const reads = operations - writes;
+  // A request ID modulo 2 identifies its client, so the less busy client leaves some IDs unused.
+  const isUsed = ({ kind, request }: Request): boolean =>
+    request < 2 * (kind === "put" ? writes : reads);
   return {
-    initial: one({ calls: freshCalls(operations) }),
-    askings: ({ calls }) => nextAskings(calls, members, (request) => request),
-    judge(memory, { asking, event, effects }) {
+    initial: one({ calls: freshCalls(Math.max(2 * writes - 1, 2 * reads)) }),
+    askings: ({ calls }) =>
+      nextAskings(calls, members, (request) => request).filter(
+        ({ to, message }) => isUsed(message as Request) && (entries?.includes(to) ?? true),
+      ),
+    judge(before, { asking, event, effects }) {
       const asked =
         asking < 0 || event?.kind !== "message" ? undefined : (event.message as Request).request;
-      const calls = callsAfter(memory.calls, asked, effects);
-      if (calls === undefined) return { memory: undefined, wrong: undefined };
-      if (calls === memory.calls) return { memory, wrong: undefined };
-      const wrong = noLegalOrder(calls);
-      return {
-        memory: one({ calls }),
-        wrong: wrong === undefined ? undefined : `linearizable: ${wrong}`,
-      };
+      const calls = callsAfter(before.calls, asked, effects, "record")!;
+      if (calls === before.calls) return { memory: before, wrong: undefined };
+      const memory = one({ calls });
+      if (!failures.has(memory)) failures.set(memory, noLegalOrder(calls));
+      const wrong = failures.get(memory);
+      return { memory, wrong: wrong && `linearizable: ${wrong}` };
     },
+    whyUnchecked: () =>
+      [...failures.keys()].some(hasReadAfterWrite)
+        ? undefined
+        : "no read followed an acknowledged write; raise --operations or --firings",
   };
+}
+
+function hasReadAfterWrite({ calls }: Asked): boolean {
+  const done = calls.filter(({ state }) => state === "ok");
+  const write = done.find(({ kind }) => kind === "put");
+  return (
+    write !== undefined && done.some(({ kind, asked }) => kind === "get" && asked >= write.answered)
+  );
 }

@@ -34,7 +34,7 @@ function operationOf({ kind, state, asked, answered, result }: Call, index: numb
     phase: "load",
     invoked: (asked + 0.5) as SimTime,
     completed: answered === 0 ? undefined : (answered as SimTime),
-    outcome: state === "ok" ? "ok" : "info",
+    outcome: state === "ok" || state === "fail" ? state : "info",
     result,
     version: 0,
     units: 0,

@@ -45,6 +45,7 @@ export function callsAfter(
   calls: readonly Call[],
   asked: number | undefined,
   effects: readonly Effect<AnyMessage, unknown>[],
+  rejections: "prune" | "record" = "prune",
 ): readonly Call[] | undefined {
   let left = calls;
   if (asked !== undefined) left = changed(left, asked, { state: "open", asked: answersTo(left) });
@@ -52,10 +53,10 @@ export function callsAfter(
     if (effect.kind !== "send" || (effect.to !== writer && effect.to !== reader)) continue;
     const { kind, request, value } = effect.message as Response & { readonly value?: Value };
     // It is told to ask elsewhere, or otherwise.
-    if (kind !== "done" && kind !== "failed") return undefined;
+    if (kind !== "done" && kind !== "failed" && rejections === "prune") return undefined;
     // A copy of an answer says nothing new.
     if (left[request]?.state !== "open") continue;
-    const state = kind === "done" ? "ok" : "info";
+    const state = kind === "done" ? "ok" : kind === "rejected" ? "fail" : "info";
     left = changed(left, request, { state, answered: answersTo(left) + 1, result: value });
   }
   return left;

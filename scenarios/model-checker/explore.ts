@@ -17,6 +17,8 @@ import { stepInWords } from "./step-in-words.ts";
 export interface ExploreOptions {
   /** Puts and strong gets in turns, of one key. */
   readonly operations: number;
+  /** For a whole deployment: how many of the operations are puts. */
+  readonly writes?: number;
   readonly bounds: Bounds;
   readonly limit: SearchLimit;
   readonly order: "sent" | "any";
@@ -28,6 +30,8 @@ export interface Exploration extends Omit<SearchResult, "counterExample"> {
   /** Marks that were left on the way: what a verdict of "holds" is about. */
   readonly marks: readonly string[];
   readonly broken: BrokenPromise | undefined;
+  /** Why the search checked nothing. Without a failure, the verdict is then unknown. */
+  readonly unchecked?: string;
 }
 
 export interface BrokenPromise {
@@ -40,12 +44,22 @@ export interface BrokenPromise {
 /** Searches until the bound is done, a limit is met, or a promise breaks. */
 export function explore(
   { players, environment: environmentOf }: LaidOutGroup,
-  { bounds, order, operations, limit }: ExploreOptions,
+  { bounds, order, operations, writes, limit }: ExploreOptions,
   onProgress?: (progress: SearchProgress) => void,
 ): Exploration {
-  const environment = environmentOf(operations, players.length);
+  const environment = environmentOf(operations, players.length, { writes });
   const space = new RoleSpace({ players, environment, bounds, order });
-  const { counterExample, ...counts } = search(space, limit, onProgress);
+  const atStart =
+    space.failureAtStart === undefined ? undefined : { wrong: space.failureAtStart, choices: [] };
+  const { counterExample = atStart, ...counts } = search(
+    space,
+    atStart ? { ...limit, depth: 0 } : limit,
+    onProgress,
+  );
+  const unchecked =
+    counts.transitions === 0
+      ? "no step is possible within the bound"
+      : environment.whyUnchecked?.();
   const broken =
     counterExample === undefined
       ? undefined
@@ -54,7 +68,13 @@ export function explore(
             show(stepInWords(choice, step, players));
           });
         });
-  return { ...counts, localStates: space.localStates, marks: space.marks, broken };
+  return {
+    ...counts,
+    localStates: space.localStates,
+    marks: space.marks,
+    broken,
+    ...(unchecked && { unchecked }),
+  };
 }
 
 /** What broke comes as "lease-exclusion: storage-a and …"; a role's own assertion has no name. */

@@ -1,5 +1,6 @@
 import { closest } from "fastest-levenshtein";
 import type { Guarantee } from "../../properties/guarantee.ts";
+import { wholeDeployment } from "../../properties/model-checker/whole-deployment.ts";
 import {
   type SystemChecks,
   type SystemUnderTest,
@@ -47,6 +48,7 @@ export function protocol<Table extends Settings = Record<never, never>>(
     withValues(defaults(table)),
     {
       invariants: [],
+      smallGroup: wholeDeployment,
       ...(status && { status }),
       ...(guarantees && { guarantees }),
       ...(timing && { timing: () => timing }),

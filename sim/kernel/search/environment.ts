@@ -46,4 +46,6 @@ export interface Environment<Memory extends object> {
   /** What it may ask for now. The same for the same memory. */
   askings(memory: Memory): readonly Asking[];
   judge(memory: Memory, step: SearchStep): Judged<Memory>;
+  /** After the search: why its checks had nothing to look at. The verdict is then unknown. */
+  whyUnchecked?(): string | undefined;
 }

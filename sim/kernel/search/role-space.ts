@@ -17,6 +17,7 @@
 import { InvariantViolation } from "../assert.ts";
 import type { LocalTime } from "../time.ts";
 import { type Choice, choiceOf, numberOf } from "./choice.ts";
+import { DelayBound } from "./delay-bound.ts";
 import type { Environment, SearchStep } from "./environment.ts";
 import { Layout } from "./layout.ts";
 import { down, type Happening, type Outcome } from "./local-steps.ts";
@@ -37,6 +38,9 @@ export interface RoleSpaceOptions<Memory extends object> {
 export class RoleSpace<Memory extends object> implements StateSpace {
   readonly width: number;
   readonly initial: Int32Array;
+  /** The first check that failed while the roles started. */
+  failureAtStart: string | undefined;
+  private readonly delays: DelayBound | undefined;
   private readonly players: number;
   private readonly environment: Environment<Memory>;
   private readonly inOrder: boolean;
@@ -54,7 +58,14 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.memories = new Memories(environment, this.rows.local.askings);
     this.step = new TriedStep(this.rows);
     this.width = this.rows.layout.width;
-    this.initial = settled(this.started(players, bounds), (...of) => this.expand(...of));
+    const started = this.started(players, bounds);
+    this.initial =
+      this.failureAtStart === undefined ? settled(started, (...of) => this.expand(...of)) : started;
+    if (bounds.delays !== undefined) {
+      this.delays = new DelayBound(this.rows);
+      this.initial = this.delays.extend(this.initial, bounds.delays);
+      this.width = this.initial.length;
+    }
     this.reached.clear();
   }
 
@@ -73,6 +84,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     this.step.row = row;
     this.step.next = next;
     this.visit = visit;
+    this.delays?.enter(row);
     for (let who = 0; who < this.players; who++) {
       if (row[layout.state(who)] === down) {
         this.start(who, true);
@@ -108,7 +120,10 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     const next = new Int32Array(this.width);
     this.step.row = row;
     this.step.next = next;
-    this.visit = () => row.set(next);
+    this.visit = (_, wrong) => {
+      this.failureAtStart ??= wrong;
+      row.set(next);
+    };
     for (let who = 0; who < this.players; who++) this.start(who, false);
     return row;
   }
@@ -135,7 +150,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
         step.begin("lose", who, from, which);
         step.next[Layout.losses]! -= 1;
         step.next[link] = rest;
-        this.show(undefined);
+        if (this.chargeDelays()) this.show(undefined);
       }
     }
   }
@@ -177,7 +192,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
       step.begin("crash", who, 0, kept);
       step.next[Layout.crashes]! -= 1;
       rows.crash(step.next, who, kept);
-      this.show(undefined);
+      if (this.chargeDelays()) this.show(undefined);
     }
   }
 
@@ -223,6 +238,7 @@ export class RoleSpace<Memory extends object> implements StateSpace {
   /** Does what the role asked for, lets the environment judge, and shows the state that results. */
   private finish(outcome: Outcome, way: number): void {
     const { step, rows } = this;
+    if (!this.chargeDelays()) return;
     step.choice.way = way;
     step.outcome = outcome;
     for (const mark of outcome.marks) this.reached.add(mark);
@@ -233,6 +249,10 @@ export class RoleSpace<Memory extends object> implements StateSpace {
     if (memory === undefined) return;
     if (memory !== before) step.next[Layout.memory] = this.memories.numberOf(memory);
     this.show(wrong);
+  }
+
+  private chargeDelays(): boolean {
+    return this.delays?.charge(this.step.choice, this.step.next) ?? true;
   }
 
   private show(wrong: string | undefined): void {

@@ -11,6 +11,8 @@ export interface Bounds {
   readonly crashes: number;
   readonly losses: number;
   readonly firings: number;
+  /** How often a link or a disk may stall; see `DelayBound`. Absent: every order is tried. */
+  readonly delays?: number;
 }
 
 export interface SeatedPlayer extends Player {

@@ -1,0 +1,60 @@
+/**
+ * Delay bounding. Queues (links and disks) are served in a fixed order, and everything else happens
+ * when they are idle. Skipping a busy queue costs one delay. That queue then stalls for any length of
+ * time: serving it again is one of the steps that are possible when the others are idle.
+ */
+
+import type { Choice } from "./choice.ts";
+import type { Rows } from "./rows.ts";
+
+export class DelayBound {
+  private readonly rows: Rows;
+  /** Two extra columns of a row: the delays left, and the list of stalled queues. */
+  private readonly left: number;
+  private readonly stalled: number;
+  /** A queue is identified by its column. */
+  private readonly queues: number[] = [];
+  private busy: readonly number[] = [];
+
+  constructor(rows: Rows) {
+    const { layout } = rows;
+    this.rows = rows;
+    this.left = layout.width;
+    this.stalled = layout.width + 1;
+    // As in a real network, a message to oneself is the fastest.
+    for (let who = 0; who < layout.players; who++) this.queues.push(layout.link(who, who));
+    for (let to = 0; to < layout.players; to++) {
+      for (let from = 0; from < layout.players; from++) {
+        if (from !== to) this.queues.push(layout.link(from, to));
+      }
+      this.queues.push(layout.writes(to));
+    }
+  }
+
+  extend(row: Int32Array, delays: number): Int32Array {
+    return Int32Array.of(...row, delays, 0);
+  }
+
+  /** Call once for each row, before `charge`. */
+  enter(row: Int32Array): void {
+    const stalled = this.rows.lists.items(row[this.stalled]!);
+    this.busy = this.queues.filter((queue) => row[queue] !== 0 && !stalled.includes(queue));
+  }
+
+  /** Records the delays of this choice in `next`. Returns false if too few are left. */
+  charge({ kind, who, from }: Choice, next: Int32Array): boolean {
+    const { layout, lists } = this.rows;
+    const isLink = kind === "deliver" || kind === "lose";
+    const queue = isLink ? layout.link(from, who) : kind === "flush" ? layout.writes(who) : -1;
+    const position = this.busy.indexOf(queue);
+    if (position === 0) return true;
+    const cost = position < 0 ? this.busy.length : position;
+    if (cost > next[this.left]!) return false;
+    next[this.left]! -= cost;
+    const stalled = [...lists.items(next[this.stalled]!), ...this.busy.slice(0, cost)];
+    next[this.stalled] = lists.numberOf(
+      stalled.filter((each) => each !== queue).sort((a, b) => a - b),
+    );
+    return true;
+  }
+}

@@ -30,6 +30,14 @@ export const dnsClientsReturn: FinalProperty = {
       const first = at(limit as number as Duration);
       return { verdict: "broken", checked, reason, at: first };
     }
+    // Each zone has one pool, and load balancers named balancer-ZONE-N.
+    const zones = new Set(dns.setup.balancers.map((address) => address.replace(/-\d+$/, "")));
+    if (pools.length < zones.size)
+      return unknown("a connection pool is down, so its clients were not checked");
+    if (dns.empty.length > 1)
+      return unknown(
+        "the record was emptied several times, and only the last recovery was checked",
+      );
     const idle = hurt.find(({ state }) => (state.cached?.addresses.length ?? 0) === 0);
     if (idle !== undefined) return unknown(`${idle.address} has not looked the endpoint up again`);
     const last = hurt.reduce((most, { state }) => Math.max(most, state.lastRefusal!), 0);

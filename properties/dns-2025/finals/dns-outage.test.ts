@@ -6,6 +6,7 @@ import { runScenario } from "../../../scenarios/run.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/dns-2025/bugs.ts";
+import { dnsService } from "../../../sim/systems/dns-2025/dns-service.ts";
 import type { Config } from "../../../sim/systems/dns-2025/settings.ts";
 import {
   runDns,
@@ -19,6 +20,7 @@ import { dnsMeasures } from "../measures.ts";
 import { dnsClientsReturn } from "./dns-clients-return.ts";
 import { dnsRecordsNeverGoBack } from "./dns-records-never-go-back.ts";
 import { dnsRegionalEndpointResolves } from "./dns-regional-endpoint-resolves.ts";
+import { type DnsTimeline, dnsTimelineOf } from "./dns-timeline.ts";
 
 /** Enactor a asks at 43.3 s, and comes to the regional record at 54.1 s. */
 const held = [slowEnactor("a", 41, 57, ms(380))];
@@ -146,4 +148,21 @@ test("empty-answer-kept-for-ever is caught by dns-clients-return, when clients a
   t.is(dnsClientsReturn.name, caughtBy);
   t.is(verdictWith({ bug: "empty-answer-kept-for-ever" }), "broken");
   t.is(verdictWith({}), "holds");
+});
+
+test("recovery is unknown if a pool or an earlier outage could not be checked", (t) => {
+  const { world, marks } = runDns(seconds(130), { faults: held });
+  const { dns, pools } = dnsTimelineOf(world) as DnsTimeline;
+  const recovered = { refused: 1, lastRefusal: dns.empty[0]!.until, cached: { addresses: ["a"] } };
+  const judge = (property: FinalProperty, poolCount: number, changes: object = {}) => {
+    const playing = (role: unknown) =>
+      role === dnsService
+        ? [{ state: { ...dns, ...changes } }]
+        : pools.slice(0, poolCount).map(() => ({ state: recovered }));
+    return property.judge({ playing } as unknown as typeof world, marks).verdict;
+  };
+  t.is(judge(dnsClientsReturn, 3), "holds");
+  t.is(judge(dnsClientsReturn, 2), "unknown");
+  t.is(judge(dnsClientsReturn, 3, { empty: [...dns.empty, ...dns.empty] }), "unknown");
+  t.is(judge(dnsRecordsNeverGoBack, 3, { late: [] }), "unknown");
 });

@@ -1,7 +1,7 @@
 import { at, type Duration } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import type { FinalProperty } from "../../property.ts";
-import { dnsTimelineOf, isFinding, nothingHappened, unknown, when } from "./dns-timeline.ts";
+import { dnsTimelineOf, isFinding, unknown, when } from "./dns-timeline.ts";
 
 /** No record ever got a plan older than the one that it had. */
 export const dnsRecordsNeverGoBack: FinalProperty = {
@@ -13,7 +13,7 @@ export const dnsRecordsNeverGoBack: FinalProperty = {
   judge(world) {
     const timeline = dnsTimelineOf(world);
     if (isFinding(timeline)) return timeline;
-    if (nothingHappened(timeline)) return unknown("no enactor came late");
+    if (timeline.dns.late.length === 0) return unknown("no enactor came late");
     const { acts: checked, late } = timeline.dns;
     const made = late.filter(({ isMade }) => isMade);
     const [first] = made;

@@ -85,3 +85,9 @@ function sumOf(list: readonly number[], { from, until }: Seconds): number {
 }
 
 export const percent = (share: number): string => `${Math.round(share * 100)} %`;
+
+/** Starts of intervals that cover the whole span. The last one may overlap the one before it. */
+export const listIntervals = ({ from, until }: Seconds, length: number): readonly number[] =>
+  Array.from({ length: Math.ceil((until - from) / length) }, (_, index) =>
+    Math.min(from + index * length, until - length),
+  );

@@ -3,6 +3,7 @@ import type { FinalProperty } from "../../property.ts";
 import {
   fleetOf,
   isFinding,
+  listIntervals,
   offeredLoad,
   percent,
   unknown,
@@ -36,7 +37,7 @@ export const metadataOverloadEnds = (options: {
     }
     const before = offeredLoad(fleet, wholeSeconds(seconds(0), disruption.from));
     if (before >= 1) return unknown(`the load is ${percent(before)} of capacity to begin with`);
-    const loads = intervals(begins.from, begins.until).map((from) => ({
+    const loads = listIntervals(begins, interval).map((from) => ({
       from,
       load: offeredLoad(fleet, { from, until: from + interval }),
     }));
@@ -48,8 +49,3 @@ export const metadataOverloadEnds = (options: {
     return { verdict: "broken", checked, reason, at: at(seconds(over.from)) };
   },
 });
-
-function intervals(from: number, until: number): readonly number[] {
-  const count = Math.floor((until - from) / interval);
-  return Array.from({ length: count }, (_, index) => from + index * interval);
-}

@@ -69,7 +69,7 @@ test("questions come in a storm, so that work is constant only where it is pushe
   const pushed = judged(constant, { constantWork: true });
   t.is(pushed.verdict, "holds");
   // 30 pushes in 4 s, or 31 of them: 600 to 620 ms of 4 s.
-  t.is(pushed.reason, "between 15 % and 16 % of capacity in 22 intervals");
+  t.is(pushed.reason, "between 15 % and 16 % of capacity in 23 intervals");
 });
 
 test("a run that ends too early, or that lost its logs, leaves all of it unknown", (t) => {
@@ -106,3 +106,8 @@ for (const [name, { property, config }] of Object.entries(catchers)) {
     t.is(judged(property, config).verdict, "holds", "with the mistake switched off");
   });
 }
+
+test("an overload in the last, partial interval is found", (t) => {
+  const late = cut({ groups: [["metadata"], ["a"]], from: seconds(82), until: seconds(84) });
+  t.is(judged(overloadEnds, {}, [late]).verdict, "broken");
+});

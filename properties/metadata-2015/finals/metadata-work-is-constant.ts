@@ -4,6 +4,7 @@ import type { FinalProperty } from "../../property.ts";
 import {
   fleetOf,
   isFinding,
+  listIntervals,
   offeredLoad,
   percent,
   unknown,
@@ -31,18 +32,17 @@ export const metadataWorkIsConstant = (options: {
     if (isFinding(fleet)) return fleet;
     const { stretch, until } = options;
     const length = toSeconds(stretch);
-    const count = Math.floor(until / stretch);
-    if (count < 2 || world.now < until) return unknown("the run ends too early to tell");
+    const starts = listIntervals(wholeSeconds(seconds(0), until), length);
+    const count = starts.length;
+    if (until < 2 * stretch || world.now < until) return unknown("the run ends too early to tell");
     const whole = offeredLoad(fleet, wholeSeconds(seconds(0), until));
     if (whole === 0) return unknown("nothing was asked of the metadata service");
-    const loads = Array.from({ length: count }, (_, index) =>
-      offeredLoad(fleet, { from: index * length, until: (index + 1) * length }),
-    );
+    const loads = starts.map((from) => offeredLoad(fleet, { from, until: from + length }));
     const least = loads.reduce((low, load) => Math.min(low, load));
     const most = loads.reduce((high, load) => Math.max(high, load));
     const reason = `between ${percent(least)} and ${percent(most)} of capacity in ${counted(count, "interval")}`;
     const odd = loads.findIndex((load) => Math.abs(load - whole) > whole * tolerance);
     if (odd === -1) return { verdict: "holds", checked: count, reason };
-    return { verdict: "broken", checked: count, reason, at: at(seconds(odd * length)) };
+    return { verdict: "broken", checked: count, reason, at: at(seconds(starts[odd]!)) };
   },
 });

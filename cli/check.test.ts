@@ -109,6 +109,8 @@ test("our own history is the same history however it was saved again", async (t)
     // Stale, which a strong read may not be.
     { type: "invoke", process: 1, f: "get", value: null, request: 2, consistency: "eventual" },
     { type: "ok", process: 1, f: "get", value: null, request: 2, version: 0, units: 0.5 },
+    { type: "invoke", process: 1, f: "get", value: null, request: 3, consistency: "strong" },
+    { type: "ok", process: 1, f: "get", value: 1, request: 3, version: 1, units: 1 },
   ].map((event, index) => ({
     ...{ case: "dynamodb", index, time: 10 * index, client: `client-${event.process}` },
     ...{ key: "k", attempt: 0, phase: "load" },
@@ -129,7 +131,7 @@ test("our own history is the same history however it was saved again", async (t)
     const { code, out, err } = await type("check", "history.jsonl");
     t.is(err, "", saved);
     t.is(code, 0, `${saved}: ${out}`);
-    t.regex(out, /^✔ holds .* kv: linearizable: a legal order of 1 operation was found/, saved);
+    t.regex(out, /^✔ holds .* kv: linearizable: a legal order of 2 operations was found/, saved);
   }
 });
 

@@ -42,7 +42,7 @@ for (const first of [0, 7]) {
   });
 }
 
-test("a value that turns up only after a write may be somebody else's, but for 0", (t) => {
-  t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", 7]]), "strict-serializable");
+test("a value that turns up only after a write leaves every level unknown, unless it is 0", (t) => {
+  t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", 7]]), "none");
   t.is(strongestOf([0, ["w", "x", 1]], [1, ["r", "x", 0]]), "serializable");
 });

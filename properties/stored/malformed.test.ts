@@ -92,7 +92,11 @@ const cases: readonly (readonly [what: string, text: string, said: RegExp, asked
     "{:type :invoke, :f :txn, :value [[:frob 1 2] [:r 1 nil]]}",
     /^1: a transaction has the operation "frob"/,
   ],
-  ["nothing to go by", "{:type :invoke, :f :frobnicate}", /^1: nothing tells what it is about/],
+  [
+    "nothing to go by",
+    "{:type :invoke, :f :frobnicate}",
+    /^1: no supported model matches the operation "frobnicate"/,
+  ],
   ["plume with a hole", "w(1,2,3,4)\nw(1,2,3)", /^2: found "w\(1,2,3\)", expected r\(KEY/],
   ["AWDIT with a word", "w 1 2\nx 1 2", /^2: found "x 1 2", expected r KEY VALUE/],
   [
@@ -126,7 +130,15 @@ for (const [what, text, said, asked] of cases) {
 }
 
 test("a comma too many does not spoil our own history", (t) => {
-  const event = { case: "a", f: "put", key: "k", value: 1, request: 1, client: "c" };
+  const event = {
+    case: "a",
+    f: "get",
+    consistency: "strong",
+    key: "k",
+    value: null,
+    request: 1,
+    client: "c",
+  };
   const lines = ["invoke", "ok"].map((type, time) => JSON.stringify({ ...event, type, time }));
   const [found] = checkText(`${lines[0]!.replace("}", ",}")}\n${lines[1]},\n`, {});
   t.is(found!.outcome.verdict, "holds");

@@ -26,6 +26,9 @@ function compare(
   t.log(`${rows.length} histories`);
 }
 
+/** Other checkers accept these. The first has no read result; the second reads a value that was never written. */
+const undecidable = ["elle-cli/jepsen/counter.edn", "elle-cli/elle/rw-register.edn"];
+
 for (const [table, folder] of [
   ["porcupine", "porcupine/"],
   ["knossos", "knossos/"],
@@ -37,7 +40,8 @@ for (const [table, folder] of [
       const [found] = checkText(text, {});
       const { verdict } = found!.outcome;
       // To the others a history in which nothing succeeded is valid.
-      const valid = /:type :ok|:ok\s/.test(text) ? "holds" : "unknown";
+      const valid =
+        /:type :ok|:ok\s/.test(text) && !undecidable.includes(file!) ? "holds" : "unknown";
       t.is(verdict, isValid === "yes" ? valid : "broken", file);
       verdicts.add(verdict);
     });
@@ -58,7 +62,8 @@ function compareLevels(t: ExecutionContext, table: string, folder: string, colum
     for (const [column, level] of Object.entries(columns)) {
       const recorded = row[Number(column)]!;
       if (recorded !== "ok" && recorded !== "violation") continue;
-      t.is(levels[level], recorded === "ok" ? "holds" : "broken", `${row[0]}, ${level}`);
+      const valid = undecidable.includes(row[0]!) ? "unknown" : "holds";
+      t.is(levels[level], recorded === "ok" ? valid : "broken", `${row[0]}, ${level}`);
       compared += 1;
     }
   });

@@ -156,11 +156,12 @@ const rounds = 1_500;
 for (const [name, trial] of Object.entries(trials)) {
   test(`a ${name} is judged as by trying every order of ${rounds} random histories`, (t) => {
     const random = streamsOf(20_260_101)(name);
-    const count = { holds: 0, broken: 0 };
+    const count = { holds: 0, broken: 0, unknown: 0 };
     for (let round = 0; round < rounds; round += 1) {
       const calls = drawCalls(random, trial);
       const history = trial.read(calls);
-      const expected = isRight(trial.plain?.(calls) ?? history) ? "holds" : "broken";
+      const legal = history.parts.length === 0 ? "unknown" : "holds";
+      const expected = isRight(trial.plain?.(calls) ?? history) ? legal : "broken";
       const { verdict, contradiction } = judgedObject(history);
       if (verdict !== expected) t.fail(`round ${round}: ${verdict}, expected ${expected}`);
       if (verdict === "broken" && contradiction!.length === 0) t.fail(`round ${round}: no reason`);

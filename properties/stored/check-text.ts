@@ -15,7 +15,12 @@ import { readDbcop } from "./dbcop-binary.ts";
 import { readEtcdReport } from "./etcd-operations.ts";
 import { FormatError } from "./format-error.ts";
 import { isOldLog, readJepsenLog } from "./jepsen-log.ts";
-import { judgedObject, judgedObjects, type ObjectVerdict } from "./judged-object.ts";
+import {
+  judgedObject,
+  judgedObjects,
+  type ObjectVerdict,
+  requireObservation,
+} from "./judged-object.ts";
 import { judgedTransactions, type Level, type TransactionVerdict } from "./judged-transactions.ts";
 import type { ObjectHistory } from "./object-history.ts";
 import { type EtcdFile, etcdStoreOf, missingWriters } from "./objects/etcd-stores.ts";
@@ -92,12 +97,16 @@ export function checkOwn(
 ): readonly Checked[] {
   const format = "quorate";
   mustBe(model, ["kv"], format);
-  return readOwnHistory(text, scratch).map(({ name, operations }) => {
+  const cases = readOwnHistory(text, scratch);
+  if (cases.length === 0) return [{ case: undefined, format, model: "kv", outcome: nothing }];
+  return cases.map(({ name, operations }) => {
     let isEmpty = true;
+    let isObserved = false;
     const items = function* (): Generator<ObjectHistory<Operation>> {
       for (const part of partsByItem({ operations })) {
         const history = itemsOf(part.operations);
         if (history.parts.length > 0) isEmpty = false;
+        isObserved ||= history.parts.some(({ calls }) => calls.some(observesItem));
         yield history;
       }
     };
@@ -105,17 +114,27 @@ export function checkOwn(
       return outcome === "ok" || (outcome === "fail" && condition !== undefined);
     });
     const judged = judgedObjects(items());
-    const outcome = isEmpty ? nothing : isTold ? judged : nothingDone;
+    const outcome = isEmpty
+      ? nothing
+      : isTold
+        ? requireObservation(judged, isObserved)
+        : nothingDone;
     return { case: name, format, model: "kv", outcome };
   });
 }
 
+const observesItem = ({ kind, condition, outcome }: Operation): boolean =>
+  outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
+
 /** Histories without times come from tools to which a value out of nowhere is a mistake. */
 function checkUntimed(history: RegisterHistory, format: Format, { model, level }: Asked): Checked {
   mustBe(model, ["transactions", "rw-register"], format);
-  const report = checkRegisters(history, { unwritten: "violation" });
+  const report = checkRegisters(history, { unwritten: "violation", level });
   const outcomes = history.transactions.map(({ status }) => status);
-  const outcome = judgedTransactions(report, { outcomes, hasTimes: false }, level);
+  const hasReads = history.transactions.some(
+    ({ status, operations }) => status === "ok" && operations.some(({ kind }) => kind === "read"),
+  );
+  const outcome = judgedTransactions(report, { outcomes, hasReads, hasTimes: false }, level);
   return { case: undefined, format, model: "transactions", outcome };
 }
 

@@ -2,7 +2,7 @@ import { checkListAppend } from "../transactions/list-append.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import { type ModelName, modelFor } from "./chosen-model.ts";
 import { FormatError } from "./format-error.ts";
-import { judgedObject, type ObjectVerdict } from "./judged-object.ts";
+import { judgedObject, type ObjectVerdict, requireObservation } from "./judged-object.ts";
 import { judgedTransactions, type Level, type TransactionVerdict } from "./judged-transactions.ts";
 import type { Dialect, ObjectHistory } from "./object-history.ts";
 import { bankOf } from "./objects/banks.ts";
@@ -13,9 +13,11 @@ import { queueOf } from "./objects/queues.ts";
 import { registersOf } from "./objects/registers.ts";
 import { setOf } from "./objects/sets.ts";
 import { textsOf } from "./objects/texts.ts";
+import { listReadValues, observesState } from "./observations.ts";
 import { answersAlone, paired } from "./paired.ts";
 import type { StoredCall, StoredEvent } from "./stored-call.ts";
 import { hasOperation, listHistoryOf, registerHistoryOf, withoutTimes } from "./transactions-of.ts";
+import { rejectUnsupportedWorkload } from "./unsupported-workload.ts";
 
 /** What old logs of etcd mean: a register that starts as nil, and is then read as nil. */
 export const printed: Dialect = { initial: undefined, nilIsAValue: true, failuresTell: true };
@@ -34,6 +36,7 @@ export function checkEvents(
   dialect: Dialect,
   asked: { readonly model?: ModelName | undefined; readonly level?: Level | undefined },
 ): CheckedCalls {
+  rejectUnsupportedWorkload(events);
   const hasTimes = events.some(({ type }) => type === "invoke");
   const calls = hasTimes ? paired(events) : answersAlone(events);
   if (calls.length === 0) return { model: asked.model ?? "cas-register", outcome: nothing };
@@ -48,7 +51,34 @@ export function checkEvents(
   const isTold = calls.some(({ f, outcome }) => {
     return outcome === "ok" || (outcome === "fail" && f === "cas" && dialect.failuresTell);
   });
-  return { model, outcome: isTold ? judgedObject(history) : nothingDone };
+  if (!isTold) return { model, outcome: nothingDone };
+  const outcome = judgedObject(history);
+  const isRegister = kind.endsWith("register");
+  if (
+    outcome.verdict === "holds" &&
+    isRegister &&
+    !dialect.nilIsAValue &&
+    hasUnexplainedNil(kind, calls, dialect)
+  ) {
+    const sentence =
+      "it is linearizable if reads of nil are ignored, as in Knossos, but they may show a lost write";
+    return { model, outcome: { ...outcome, verdict: "unknown", sentence } };
+  }
+  const isObserved = calls.some((call) =>
+    observesState(call, { ...dialect, nilIsAValue: isRegister }),
+  );
+  return { model, outcome: requireObservation(outcome, isObserved) };
+}
+
+/** A read of nil is either an unrecorded result or an empty register, and the file does not say which. */
+function hasUnexplainedNil(
+  model: ObjectName,
+  calls: readonly StoredCall[],
+  dialect: Dialect,
+): boolean {
+  if (!calls.some((call) => listReadValues(call).includes(null))) return false;
+  const strict = { ...dialect, initial: undefined, nilIsAValue: true };
+  return judgedObject(objectsOf(model, calls, strict)).verdict !== "holds";
 }
 
 export const nothing: ObjectVerdict = {
@@ -80,7 +110,10 @@ function judged(
   hasTimes: boolean,
   level: Level | undefined,
 ): TransactionVerdict {
-  const told = { outcomes: calls.map(({ outcome }) => outcome), hasTimes };
+  const hasReads = calls.some(
+    (call) => call.outcome === "ok" && hasOperation({ ...call, asked: call.answer }, ["r", "read"]),
+  );
+  const told = { outcomes: calls.map(({ outcome }) => outcome), hasTimes, hasReads };
   if (kind === "list-append") {
     const { transactions } = listHistoryOf(calls);
     const history = { transactions: hasTimes ? transactions : withoutTimes(transactions) };
@@ -88,7 +121,7 @@ function judged(
   }
   const { transactions, before } = registerHistoryOf(calls);
   const history = { transactions: hasTimes ? transactions : withoutTimes(transactions), before };
-  return judgedTransactions(checkRegisters(history), told, level);
+  return judgedTransactions(checkRegisters(history, { level }), told, level);
 }
 
 type ObjectName = Exclude<ModelName, "list-append" | "rw-register" | "transactions" | "etcd">;

@@ -46,5 +46,9 @@ export function modelFor(calls: readonly StoredCall[]): ModelName {
   const found = signs.find(([, isSign]) => calls.some(isSign));
   if (found !== undefined) return found[0];
   if (calls.every(({ f }) => f === "read")) return "register";
-  throw new FormatError(calls[0]!.line, `nothing tells what it is about: expected --model MODEL`);
+  const { line, f } = calls.find((call) => call.f !== "read")!;
+  throw new FormatError(
+    line,
+    `no supported model matches the operation "${f}": expected --model MODEL, or a history of ${models.join(", ")}`,
+  );
 }

@@ -49,10 +49,16 @@ export function judgedObjects(histories: Iterable<ObjectHistory>): ObjectVerdict
     const sentence = `undecided within the budget: ${open} of ${counted(objects, "object")}`;
     return { verdict: "unknown", operations, sentence };
   }
-  const sentence =
-    operations === 0 ? "no operation in it says anything" : found(objects, operations);
-  return { verdict: "holds", operations, sentence: `linearizable: ${sentence}` };
+  if (operations === 0)
+    return { verdict: "unknown", operations, sentence: "no operation in it can be checked" };
+  return { verdict: "holds", operations, sentence: `linearizable: ${found(objects, operations)}` };
 }
+
+/** Writes alone are legal in any order, so finding one proves nothing. */
+export const requireObservation = (outcome: ObjectVerdict, isObserved: boolean): ObjectVerdict =>
+  outcome.verdict !== "holds" || isObserved
+    ? outcome
+    : { ...outcome, verdict: "unknown", sentence: "it has no read result that can be checked" };
 
 const found = (objects: number, operations: number): string =>
   `a legal order of ${counted(operations, "operation")}${objects > 1 ? ` on ${objects} objects` : ""} was found`;

@@ -41,30 +41,50 @@ export interface Told {
    * serializability, and is not named.
    */
   readonly hasTimes: boolean;
+  /** Whether a committed transaction read anything. Default true. */
+  readonly hasReads?: boolean;
 }
 
 /** @param asked the level that must hold; by default the strongest that can be told */
 export function judgedTransactions(
   report: TransactionReport,
-  { outcomes, hasTimes }: Told,
+  { outcomes, hasTimes, hasReads = true }: Told,
   asked: Level | undefined,
 ): TransactionVerdict {
   const told = levels.filter((level) => hasTimes || level !== "strict-serializable");
   const level = asked ?? told.at(-1)!;
   if (!outcomes.includes("ok")) return nothingDone(outcomes.length, level, told);
-  const verdict = report.models[level];
+  const gap = findGap(report, hasReads);
+  const decide = (each: Level): Verdict =>
+    report.models[each] === "holds" && (gap !== undefined || !told.includes(each))
+      ? "unknown"
+      : report.models[each];
+  const verdict = decide(level);
+  const reason = told.includes(level) ? gap : "the file does not say when transactions began";
   const anomalies = report.anomalies.map(({ name, called, rulesOut, proof }) => {
     return { name, called, rulesOut, proof };
   });
-  const strongest = told.findLast((each) => report.models[each] === "holds");
+  const strongest = told.findLast((each) => decide(each) === "holds");
+  const next = told[strongest === undefined ? 0 : told.indexOf(strongest) + 1];
+  const isNextOpen = next !== undefined && decide(next) === "unknown";
   return {
     verdict,
-    sentence: sentenceOf(verdict, level, strongest),
+    sentence:
+      verdict === "unknown" && reason !== undefined
+        ? `${worded(level)} cannot be checked: ${reason}`
+        : sentenceOf(verdict, level, strongest, isNextOpen),
     operations: outcomes.length,
     level,
-    levels: Object.fromEntries(told.map((each) => [each, report.models[each]])),
+    levels: Object.fromEntries(told.map((each) => [each, decide(each)])),
     anomalies,
   };
+}
+
+/** Why finding no anomaly proves nothing. An anomaly that rules out no level marks ignored operations. */
+function findGap({ anomalies }: TransactionReport, hasReads: boolean): string | undefined {
+  if (!hasReads) return "no committed transaction read anything";
+  const ignored = anomalies.find(({ rulesOut }) => rulesOut === undefined);
+  return ignored && `some operations had to be ignored (${ignored.name})`;
 }
 
 const nothingDone = (
@@ -80,8 +100,16 @@ const nothingDone = (
   anomalies: [],
 });
 
-function sentenceOf(verdict: Verdict, level: Level, strongest: Level | undefined): string {
-  const most = strongest === undefined ? "no level holds" : `${worded(strongest)} at most`;
+function sentenceOf(
+  verdict: Verdict,
+  level: Level,
+  strongest: Level | undefined,
+  isNextOpen: boolean,
+): string {
+  const [none, bound] = isNextOpen
+    ? ["no level is known to hold", "at least"]
+    : ["no level holds", "at most"];
+  const most = strongest === undefined ? none : `${worded(strongest)} ${bound}`;
   if (verdict === "broken") return `not ${worded(level)}: ${most}`;
   if (verdict === "unknown") return `whether it is ${worded(level)} is undecided: ${most}`;
   return strongest === level ? worded(level) : `${worded(level)}, and even ${worded(strongest!)}`;

@@ -2,7 +2,7 @@ import { awditLine } from "./awdit-text.ts";
 import { isMap } from "./datum.ts";
 import { DatumReader } from "./datum-reader.ts";
 import { FormatError, quoted } from "./format-error.ts";
-import { jepsenLine } from "./jepsen-log.ts";
+import { colorCode, jepsenLine } from "./jepsen-log.ts";
 import { plumeLine } from "./plume-text.ts";
 
 /** What histories are stored as, with what it is in a few words. */
@@ -46,6 +46,7 @@ export function recognised(text: string): Format {
 const firstLines = (text: string): readonly string[] =>
   text
     .slice(0, enough)
+    .replaceAll(colorCode, "")
     .split("\n")
     .map((line) => line.trim())
     .filter((line) => line !== "" && !line.startsWith(";"));

@@ -21,7 +21,8 @@ export class Anomalies {
   }
 
   add(anomaly: Anomaly): void {
-    if (this.isFull(anomaly.name)) return;
+    // The limit shortens the report. It must not drop an anomaly that changes a verdict.
+    if (this.isFull(anomaly.name) && rankOf(anomaly) >= this.ruledOutFrom()) return;
     const same = this.found.findIndex(
       ({ name, proof }) => name === anomaly.name && proof === anomaly.proof,
     );

@@ -23,11 +23,19 @@ export interface RegisterCheckOptions extends RegisterOptions {
   /** What each search for an order may use; the verdict is unknown when it ends. */
   readonly steps?: number;
   readonly words?: number;
+  /** The model to decide. The others get a token budget, and may be unknown. Default: all. */
+  readonly level?: TransactionModel | undefined;
 }
 
 /** Some seconds of one processor, and 160 MB. */
 const ordinarySteps = 200_000_000;
 const ordinaryWords = 40_000_000;
+/** Enough to decide every model of a small history. */
+const tokenSteps = 100_000;
+
+/** The models that need a search, strongest first. */
+const searchedModels = ["strict-serializable", "serializable", "snapshot-isolation"] as const;
+type SearchedModel = (typeof searchedModels)[number];
 
 /**
  * Read committed, read atomic and causal are decided in near-linear time, the stronger models as
@@ -36,13 +44,24 @@ const ordinaryWords = 40_000_000;
  */
 export function checkRegisters(
   history: RegisterHistory,
-  { steps = ordinarySteps, words = ordinaryWords, ...options }: RegisterCheckOptions = {},
+  { steps = ordinarySteps, words = ordinaryWords, level, ...options }: RegisterCheckOptions = {},
 ): TransactionReport {
   const anomalies = new Anomalies();
   const index = registerIndexOf(history, options, anomalies);
   const open = new Set<TransactionModel>(addCommitCycles(index, anomalies));
   addInferred(index, { steps, words }, anomalies);
-  addOrders(index, { steps, words }, anomalies, open);
+  for (const model of transactionModels.slice(transactionModels.indexOf("snapshot-isolation")))
+    open.add(model);
+  const search = (models: readonly SearchedModel[], limit: number): void =>
+    addOrders(index, models, { steps: limit, words }, anomalies, open);
+  const others = searchedModels.filter((model) => model !== level);
+  search(
+    searchedModels.filter((model) => model === level),
+    steps,
+  );
+  // The search for another model may settle a level that its own search could not.
+  const isDecided = level !== undefined && reportOn(anomalies, open).models[level] !== "unknown";
+  search(others, isDecided ? Math.min(steps, tokenSteps) : steps);
   return reportOn(anomalies, index.reads.isAmbiguous ? new Set(transactionModels) : open);
 }
 
@@ -58,20 +77,17 @@ function addInferred(index: RegisterIndex, allowance: Allowance, anomalies: Anom
 /** Looks for orders from the strongest model down, as one for a model is one for all weaker ones. */
 function addOrders(
   index: RegisterIndex,
+  models: readonly SearchedModel[],
   budget: Allowance,
   anomalies: Anomalies,
   open: Set<TransactionModel>,
 ): void {
-  const models = ["strict-serializable", "serializable", "snapshot-isolation"] as const;
   for (const model of models) {
     const rank = transactionModels.indexOf(model);
-    if (anomalies.ruledOutFrom() <= rank) continue;
+    if (anomalies.ruledOutFrom() <= rank || !open.has(model)) continue;
     const answer = findOrder(index, model, { ...budget }, anomalies);
-    if (answer === "unknown") open.add(model);
-    else if (answer !== "none") {
-      for (const weaker of transactionModels.slice(0, rank)) open.delete(weaker);
-      return;
-    }
-    if (answer === "unknown" && model === "serializable") open.add("strong-session-serializable");
+    if (answer === "unknown" || answer === "none") continue;
+    for (const implied of transactionModels.slice(0, rank + 1)) open.delete(implied);
+    if (model === "serializable") open.delete("strong-session-serializable");
   }
 }

@@ -84,3 +84,13 @@ for (const [format, content] of Object.entries({
     t.deepEqual(account.tables.get("orders")?.definitions, [id]);
   });
 }
+
+test("run accepts a template whose key is a parameter without a default", (t) => {
+  const AttributeName = { Ref: "KeyName" };
+  const Properties = {
+    KeySchema: [{ AttributeName, KeyType: "HASH" }],
+    AttributeDefinitions: [{ AttributeName, AttributeType: { Ref: "KeyType" } }],
+  };
+  const io = withFile(t, { Resources: { notes: { Type: "AWS::DynamoDB::Table", Properties } } });
+  t.is(readTable(io, "table.json").name, "notes");
+});

@@ -27,12 +27,27 @@ export function validateTable(shape: Part, file: string): ValidTable {
     }),
   };
   try {
-    validateSchema(request);
+    validateSchema(JSON.parse(JSON.stringify(request, fillParameter)) as Part);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     throw new UsageError(`${file}, table ${described.name}: ${error.message}`);
   }
   return { described, request };
+}
+
+const sampleValues: Part = {
+  AttributeType: "S",
+  BillingMode: "PROVISIONED",
+  NonKeyAttributes: ["attribute"],
+  ProjectionType: "ALL",
+  StreamViewType: "KEYS_ONLY",
+};
+
+/** A template parameter without a default does not make a table invalid, so it gets a valid value. */
+function fillParameter(field: string, value: unknown): unknown {
+  const [name = ""] = Object.keys(partOf(value));
+  if (name !== "Ref" && !name.startsWith("Fn::")) return value;
+  return sampleValues[field] ?? JSON.stringify(value);
 }
 
 /** Removes the placeholders that only a deployed stack could fill in. */

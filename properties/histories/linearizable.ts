@@ -59,7 +59,7 @@ export const linearizable: HistoryProperty = {
 };
 
 /** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */
-const observesState = ({ kind, condition, outcome }: Operation): boolean =>
+export const observesState = ({ kind, condition, outcome }: Operation): boolean =>
   outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
 /** The operations that can be judged, item by item. */

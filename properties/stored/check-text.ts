@@ -5,6 +5,7 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { partsByItem } from "../histories/by-item.ts";
+import { observesState } from "../histories/linearizable.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import type { RegisterHistory } from "../transactions/transaction-history.ts";
 import { readAwditText } from "./awdit-text.ts";
@@ -106,7 +107,7 @@ export function checkOwn(
       for (const part of partsByItem({ operations })) {
         const history = itemsOf(part.operations);
         if (history.parts.length > 0) isEmpty = false;
-        isObserved ||= history.parts.some(({ calls }) => calls.some(observesItem));
+        isObserved ||= history.parts.some(({ calls }) => calls.some(observesState));
         yield history;
       }
     };
@@ -122,9 +123,6 @@ export function checkOwn(
     return { case: name, format, model: "kv", outcome };
   });
 }
-
-const observesItem = ({ kind, condition, outcome }: Operation): boolean =>
-  outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
 /** Histories without times come from tools to which a value out of nowhere is a mistake. */
 function checkUntimed(history: RegisterHistory, format: Format, { model, level }: Asked): Checked {

@@ -250,7 +250,7 @@ test("a failure of a described table shrinks to a file that has the table [long]
   ];
   const words = ["shrink", "my-table", "--seed", "1", "--bug", "ack-before-quorum", ...asked];
   const { out } = await type(...words, "--out", "least.json");
-  t.regex(out, /^1 operation, .*\n.* put orders-prod\/key-/);
+  t.regex(out, /^Shrunk to 1 request .*\n.* put orders-prod\/key-/);
   t.regex(
     (await type("replay", "least.json", "--quiet")).out,
     /^reproduced — .* by the same events/,

@@ -17,6 +17,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import type { Ballot } from "../../../parts/ballot.ts";
 import { wakeHeartbeats } from "../../../parts/consensus/lease.ts";
+import type { Lsn } from "../../../parts/replicated-log.ts";
 import type { LeaderNodeSilent, Uncovered } from "../messages/group.ts";
 import type { NodeLease } from "../messages/path.ts";
 import type { ReplicaEffects } from "../messages.ts";
@@ -93,7 +94,11 @@ export function onUncovered(
 ): void {
   state.covered = state.covered.filter((follower) => doorOf(follower) !== by);
   for (const peer of state.peers) {
-    if (doorOf(peer) === by) state.upkeep?.answered.set(peer, at);
+    if (doorOf(peer) !== by) continue;
+    state.upkeep?.answered.set(peer, at);
+    // A follower that restarted may have forgotten the last commit, so it must confirm it again.
+    const progress = state.progress.get(peer);
+    if (progress !== undefined) progress.knows = 0 as Lsn;
   }
   if (isLeading(state)) wakeHeartbeats(state, effects);
 }

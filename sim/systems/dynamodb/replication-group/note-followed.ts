@@ -2,6 +2,7 @@
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
+import { recordAt } from "../../../parts/replicated-log.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { followedBy } from "./followed.ts";
 import { logOrder } from "./orders.ts";
@@ -37,9 +38,18 @@ export function onFollowedTimer(state: ReplicaState, at: LocalTime, effects: Rep
 
 /** Nothing is logged where nothing but such records has come since: a group at rest stays at rest. */
 function logFollowed(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
-  const moved = [...(state.following ?? [])].filter(
-    ([name, upTo]) => upTo > followedBy(state, name) + 1,
+  const moved = [...(state.following ?? [])].filter(([name, upTo]) =>
+    hasAdvanced(state, followedBy(state, name), upTo),
   );
   state.following = undefined;
   if (moved.length > 0) logOrder(state, { kind: "followed", upTo: moved }, at, effects);
+}
+
+/** Two log consumers would otherwise keep logging their progress over each other's progress records. */
+function hasAdvanced({ log }: ReplicaState, from: Lsn, upTo: Lsn): boolean {
+  if (upTo <= from + 1) return false;
+  for (let lsn = from + 1; lsn <= upTo; lsn += 1) {
+    if (recordAt(log, lsn)?.order?.kind !== "followed") return true;
+  }
+  return false;
 }

@@ -107,6 +107,8 @@ export const mayBeOlder = (
   config.olderTransactionsPass &&
   value !== undefined &&
   isBlind(action) &&
+  // The same timestamp means a repeated prepare of a transaction that is already committed.
+  stamp !== extras?.stamp &&
   stamp > deleteStamp &&
   stamp > (extras?.lookedAt ?? 0);
 

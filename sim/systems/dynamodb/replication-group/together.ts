@@ -11,6 +11,7 @@ import type { LocalTime } from "../../../kernel/time.ts";
 import { contains } from "../../../parts/key-range.ts";
 import type { Lsn } from "../../../parts/replicated-log.ts";
 import { type Charge, sumOf } from "../charge.ts";
+import { versioned } from "../global-tables/versioning.ts";
 import { fullIndex } from "../index-propagation/back-pressure.ts";
 import { growthBy, isCollectionFull } from "../index-propagation/collection-limit.ts";
 import { hasLocals } from "../index-propagation/local-indexes.ts";
@@ -70,7 +71,7 @@ export function onWriteTogether(
     return answerOnceCommitted(state, from, seen, response, effects);
   }
   effects.mark("transaction-done-at-once");
-  const records = recordsOf(state, asked, judged);
+  const records = recordsOf(state, asked, judged, at);
   logAll(state, records, effects);
   const { lsn } = records[records.length - 1]!;
   state.pending.push({ lsn, to: from, response: answerOf(state, asked, judged, records) });
@@ -130,11 +131,20 @@ function recordsOf(
   state: ReplicaState,
   { request }: WriteTogether,
   judged: readonly Judged[],
+  at: LocalTime,
 ): readonly LogRecord[] {
   const start = nextLsn(state);
   const records = judged.flatMap(({ key, found, outcome }, index) =>
     outcome.kind === "write"
-      ? [recordOf(state, { key, request }, outcome, found, (start + index) as Lsn)]
+      ? [
+          recordOf(
+            state,
+            { key, request },
+            versioned(state, outcome, found, at),
+            found,
+            (start + index) as Lsn,
+          ),
+        ]
       : [],
   );
   return records.map((record, index) => {
@@ -156,8 +166,9 @@ function answerOf(
     return [{ units: preparing(asked, each) }, chargeOf(state, commit, found, records[index]!)];
   });
   const parts = records.map((record, index) => {
-    const done = { value: record.value, version: madeOf(record) };
-    const { found, part } = judged[index]!;
+    const { found, part, outcome } = judged[index]!;
+    const version = ("version" in outcome ? outcome.version : undefined) ?? madeOf(record);
+    const done = { value: record.value, version };
     const isChange = part.action.kind === "change-document" && found.value !== undefined;
     return isChange ? { ...done, before: found.value } : done;
   });

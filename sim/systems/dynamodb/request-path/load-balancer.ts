@@ -15,6 +15,7 @@ import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
 import type { AnyRequest, AnyTransaction } from "../messages/own.ts";
 import type { DynamoMessage } from "../messages.ts";
+import { isDuplicateWrite, type RecentWrites } from "./duplicate-writes.ts";
 import { bytesOf, isBatch, isRequest, isResponse, isTransaction } from "./requests.ts";
 
 export interface BalancerSetup {
@@ -41,6 +42,7 @@ export interface BalancerState {
   resting: Map<Address, LocalTime>;
   turn: number;
   sweeping: boolean;
+  recentWrites?: RecentWrites;
 }
 
 type BalancerEffects = Effects<DynamoMessage, never>;
@@ -63,6 +65,7 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
     if (event.kind === "timer") return sweep(state, event.at, effects);
     if (event.kind !== "message") return;
     const { message, from, at } = event;
+    if (isDuplicateWrite(state, message)) return;
     if (isRequest(message) || isTransaction(message) || isBatch(message)) {
       return onRequest(state, from, message, at, effects);
     }

@@ -65,6 +65,8 @@ export function onPage(
   const { walk, request } = pending;
   const asked = pending.route;
   if (walk === undefined || asked === undefined || !isPageRequest(request)) return;
+  // A duplicate of this response can arrive while the route to the next partition is looked up.
+  state.steps.delete(done.request);
   const whole = done.page ?? { items: [], last: undefined };
   const page = partOf(request, whole, asked);
   const { last } = page;

@@ -30,6 +30,7 @@ import { awaitTokens, noLongerWaiting, watchTokens } from "./awaiting-tokens.ts"
 import { batchOf, openBatch } from "./batches.ts";
 import { byIndex } from "./by-index.ts";
 import { answerClient } from "./conclude.ts";
+import { isDuplicateWrite } from "./duplicate-writes.ts";
 import { noteLastHeard } from "./leader-hints.ts";
 import { hedge } from "./looking-up.ts";
 import { cursorOf, walkOf } from "./paging.ts";
@@ -125,6 +126,7 @@ function onMessage(
   at: LocalTime,
   effects: RouterEffects,
 ): void {
+  if (isDuplicateWrite(state, message)) return;
   if (isRequest(message)) return onRequest(state, from, message, at, effects);
   if (isTransaction(message)) return onTransaction(state, from, message, at, effects);
   if (isBatch(message)) return onBatch(state, from, message, at, effects);

@@ -12,6 +12,7 @@ import type { Route } from "../messages/path.ts";
 import type { DynamoMessage } from "../messages.ts";
 import type { FollowedTables } from "../table-life/following.ts";
 import type { TableSpec } from "../tables.ts";
+import type { RecentWrites } from "./duplicate-writes.ts";
 import type { PartitionMap } from "./partition-map.ts";
 
 export interface RouterSetup {
@@ -131,6 +132,7 @@ export interface RouterState {
   transactions?: Map<RequestId, PassedTransaction>;
   /** Coordinators, and replicas of its own Region, that were silent: until when others are preferred. */
   resting?: Map<Address, LocalTime>;
+  recentWrites?: RecentWrites;
 }
 
 /** What the client that sent it will be told, all at once. */

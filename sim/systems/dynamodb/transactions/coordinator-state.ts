@@ -10,6 +10,7 @@ import type { CancellationReason } from "../errors.ts";
 import type { AnyRequest, TransactDocuments } from "../messages/own.ts";
 import type { Timestamp, TransactionId } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
+import type { RecentWrites } from "../request-path/duplicate-writes.ts";
 import type { LedgerEntry } from "./ledger.ts";
 
 export interface CoordinatorSetup {
@@ -103,6 +104,7 @@ export interface CoordinatorState {
   readings: Map<RequestId, Reading>;
   asks: Map<RequestId, Ask>;
   sweeping: boolean;
+  recentWrites?: RecentWrites;
 }
 
 export type CoordinatorEffects = Effects<DynamoMessage, never>;

@@ -235,8 +235,8 @@ test("an item that would be too large cancels all, as a validation error", (t) =
 test("more than a hundred actions, or two on one item, are refused", (t) => {
   const on = stage();
   const actions = Array.from({ length: 101 }, (_, number) => action(`k${number}`));
-  for (const wrong of [actions, [action("x"), action("x", 2)], []]) {
-    const answers = ask(on, { ...write(1), actions: wrong });
+  for (const [index, wrong] of [actions, [action("x"), action("x", 2)], []].entries()) {
+    const answers = ask(on, { ...write(index + 1), actions: wrong });
     t.like(sent(answers, "rejected")[0]?.message, { reason: "unsupported" });
   }
   t.deepEqual(on.log, []);

@@ -13,6 +13,7 @@ import type { LocalTime } from "../../../kernel/time.ts";
 import { describe } from "../describe.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 import type { DynamoMessage } from "../messages.ts";
+import { isDuplicateWrite } from "../request-path/duplicate-writes.ts";
 import { isResponse } from "../request-path/requests.ts";
 import { answered, sweepAsks } from "./asking.ts";
 import type {
@@ -63,6 +64,7 @@ function onMessage(
   at: LocalTime,
   effects: CoordinatorEffects,
 ): void {
+  if (isDuplicateWrite(state, message)) return;
   switch (message.kind) {
     case "transact-write":
       return onTransactWrite(state, from, message, at, effects);

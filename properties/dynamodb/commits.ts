@@ -7,13 +7,16 @@ import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts
 import { isLeading } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import type { CommitReader, CommittedWrite, Consumed } from "../system-checks.ts";
 import { type LookedAt, newlyCommitted } from "./recorders/committed-records.ts";
+import { followSinglePartitionWrites } from "./recorders/single-partition-writes.ts";
 import { followTransactionWrites } from "./recorders/transaction-writes.ts";
 import { chargeByLog } from "./rules/write-charge.ts";
 
 export function readCommits(): CommitReader {
   const looked: LookedAt = new Map();
   const transactionWrite = followTransactionWrites();
+  const singlePartition = followSinglePartitionWrites();
   return (step) => {
+    singlePartition.observe(step);
     const move = step.by(replica);
     const state = move?.who.state;
     // Nobody commits anything before a leader does.
@@ -26,6 +29,8 @@ export function readCommits(): CommitReader {
       const { request, lsn: position, value } = record;
       writes.push({ request, position, value, charge });
       if (state.setup.transactions === undefined) continue;
+      const direct = singlePartition.locate(state.setup.table ?? "", record);
+      if (direct !== undefined) writes.push(direct);
       const made = transactionWrite(state.setup.table ?? "", record);
       if (made === undefined) continue;
       const { id, item } = made;

@@ -3,12 +3,9 @@ import { parseItemKey } from "../../../sim/parts/primary-key.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isGlobal } from "../../../sim/systems/dynamodb/tables.ts";
 import type { FinalProperty } from "../../property.ts";
-import { replicationGroups } from "../groups/replication-groups.ts";
+import { newestCopy, replicationGroups } from "../groups/replication-groups.ts";
 import { expectedEntry } from "../indexes/expected-entry.ts";
 import { owns } from "../rules/key-range.ts";
-
-/** Writes of one partition key that may have been let in beside one another. */
-const beside = 8;
 
 /** Adds up the items and the entries that whole items have in local indexes. */
 export const collectionsWithinLimit: FinalProperty = {
@@ -21,14 +18,14 @@ export const collectionsWithinLimit: FinalProperty = {
     let checked = 0;
     let largest = 0;
     for (const { views } of replicationGroups(world)) {
-      const state = views[0]?.state;
-      if (state === undefined || state.setup.kind === "log") continue;
+      const state = newestCopy(views);
+      if (state === undefined) continue;
       const { collectionLimit } = state.setup.config;
-      for (const [key, { bytes, item }] of collectionsOf(state)) {
+      for (const [key, bytes] of collectionsOf(state)) {
         checked += 1;
         if (bytes > largest) largest = bytes;
-        if (bytes <= collectionLimit + beside * item) continue;
-        const reason = `${key} weighs ${bytes} bytes, expected at most ${collectionLimit} and ${beside} writes of ${item}`;
+        if (bytes <= collectionLimit) continue;
+        const reason = `${key} weighs ${bytes} bytes, expected at most ${collectionLimit}`;
         return { verdict: "broken", checked, reason };
       }
     }
@@ -37,13 +34,9 @@ export const collectionsWithinLimit: FinalProperty = {
   },
 };
 
-/** By partition key: bytes, and those of its largest item with all entries. */
-function collectionsOf({
-  setup,
-  items,
-  range,
-}: Readonly<ReplicaState>): Map<string, { bytes: number; item: number }> {
-  const found = new Map<string, { bytes: number; item: number }>();
+/** By partition key: the bytes of its items and their LSI entries. */
+function collectionsOf({ setup, items, range }: Readonly<ReplicaState>): Map<string, number> {
+  const found = new Map<string, number>();
   const locals = (setup.derived?.table.indexes ?? []).filter((index) => !isGlobal(index));
   if (locals.length === 0) return found;
   for (const [key, item] of entriesOf(items)) {
@@ -54,8 +47,7 @@ function collectionsOf({
       if (isWhole && expectedEntry(index, key, item) !== undefined) bytes += item.bytes;
     }
     const { partition } = parseItemKey(key);
-    const known = found.get(partition) ?? { bytes: 0, item: 0 };
-    found.set(partition, { bytes: known.bytes + bytes, item: Math.max(known.item, bytes) });
+    found.set(partition, (found.get(partition) ?? 0) + bytes);
   }
   return found;
 }

@@ -11,7 +11,7 @@ import type {
 import type { StreamRecord } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { FinalProperty, World } from "../../property.ts";
-import { replicationGroups } from "../groups/replication-groups.ts";
+import { newestCopy, replicationGroups } from "../groups/replication-groups.ts";
 
 /** Once everything is at rest, consumers that began at the beginning have all that there is. */
 export const consumersAgreeWithTables: FinalProperty = {
@@ -94,10 +94,8 @@ function totalsBefore(world: World, table: string): Totals {
 /** As the replica of each group has it that has committed most. */
 const partitionsOf = (world: World, table: string): readonly Readonly<ReplicaState>[] =>
   replicationGroups(world)
-    .map(({ views }) =>
-      views.reduce((left, right) => (right.state.committed > left.state.committed ? right : left)),
-    )
-    .flatMap(({ state }) => (state.setup.table === table ? [state] : []));
+    .flatMap(({ views }) => newestCopy(views) ?? [])
+    .filter(({ setup }) => setup.table === table);
 
 function summed(all: readonly { readonly value: Value | undefined }[]): Totals {
   const values = all.flatMap(({ value }) => value ?? []);

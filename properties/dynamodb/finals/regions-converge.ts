@@ -7,7 +7,7 @@ import type { Version } from "../../../sim/systems/dynamodb/global-tables/versio
 import type { StreamRecord } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import type { FinalProperty, World } from "../../property.ts";
-import { replicationGroups } from "../groups/replication-groups.ts";
+import { newestCopy, replicationGroups } from "../groups/replication-groups.ts";
 import { owns } from "../rules/key-range.ts";
 import { isLater } from "../rules/last-writer.ts";
 
@@ -26,12 +26,10 @@ export const regionsConverge: FinalProperty = {
     const tables = tablesOf(world);
     const expected = lastWrites(world);
     let checked = 0;
+    let withoutConflict: string | undefined;
     for (const [of, regions] of tables) {
       const { writers = new Set(), writes = new Map() } = expected.get(of) ?? {};
-      if (writers.size < 2) {
-        const reason = `${of} was written in ${[...writers].join(", ") || "no Region"} alone`;
-        return { verdict: "unknown", checked, reason };
-      }
+
       for (const [region, items] of regions) {
         const reason = difference(writes, items, regions);
         checked += items.size;
@@ -39,7 +37,12 @@ export const regionsConverge: FinalProperty = {
           return { verdict: "broken", checked, reason: `${of} in ${region}: ${reason}` };
         }
       }
+      if (writers.size < 2)
+        withoutConflict = `${of} was written in ${[...writers].join(", ") || "no Region"} alone`;
     }
+    // The Regions agree, but last writer wins had no conflict to resolve.
+    if (withoutConflict !== undefined)
+      return { verdict: "unknown", checked: 0, reason: withoutConflict };
     if (tables.size === 0) return { verdict: "unknown", checked, reason: "no table is global" };
     return {
       verdict: "holds",
@@ -56,9 +59,8 @@ type Items = ReadonlyMap<string, string>;
 function tablesOf(world: World): Map<string, Map<string, Map<string, string>>> {
   const tables = new Map<string, Map<string, Map<string, string>>>();
   for (const { views } of replicationGroups(world)) {
-    const { state } = views.reduce((left, right) =>
-      right.state.committed > left.state.committed ? right : left,
-    );
+    const state = newestCopy(views);
+    if (state === undefined) continue;
     const { replica } = state.setup.derived?.table ?? {};
     if (replica === undefined) continue;
     const regions = tables.get(replica.of) ?? new Map<string, Map<string, string>>();

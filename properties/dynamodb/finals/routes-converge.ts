@@ -15,10 +15,16 @@ export const routesConverge: FinalProperty = {
 
   judge(world) {
     const servers = world.playing(metadataServer);
-    const groups = fleetGroups(world);
-    const wanted = new Map(groups.map(({ partition, range }) => [partition, range]));
-    const tables = [...new Set(groups.map(({ table }) => table))];
-    for (const { address, state } of servers) {
+    const all = fleetGroups(world);
+    const wanted = new Map(all.map(({ partition, range }) => [partition, range]));
+    let checked = 0;
+    for (const { address, state, zone } of servers) {
+      // Each Region of a global table has its own metadata servers.
+      const groups = all.filter(
+        ({ table }) => !table.includes(":") || zone.startsWith(`${table.split(":")[0]}-`),
+      );
+      const tables = [...new Set(groups.map(({ table }) => table))];
+      checked += groups.length;
       const routes = tables.flatMap((table) => routesOf(state.routes, table));
       for (const { id, range } of routes) {
         const actual = wanted.get(id);
@@ -32,8 +38,7 @@ export const routesConverge: FinalProperty = {
         );
       }
     }
-    const checked = servers.length * groups.length;
-    const reason = `${counted(groups.length, "partition")} as they are in ${counted(servers.length, "map")}`;
+    const reason = `${counted(all.length, "partition")} as they are in ${counted(servers.length, "map")}`;
     return { verdict: checked === 0 ? "unknown" : "holds", checked, reason };
 
     function broken(wrong: string) {

@@ -38,3 +38,10 @@ function groupOf(partition: string, views: readonly ReplicaView[]): ReplicationG
   const belonging = views.filter(({ address }) => members.includes(address));
   return { partition, members, logMembers, views: belonging, idle: committed <= before };
 }
+
+/** Returns the state of the storage replica that has committed most. Log replicas hold no items. */
+export const newestCopy = (views: readonly ReplicaView[]): Readonly<ReplicaState> | undefined =>
+  views
+    .map(({ state }) => state)
+    .filter(({ setup }) => setup.kind !== "log")
+    .sort((left, right) => right.committed - left.committed)[0];

@@ -53,10 +53,12 @@ export const acknowledgedIsDurable: Invariant = {
   }),
 };
 
+type LogPosition = Pick<LogRecord, "lsn" | "ballot">;
+
 /** By address: up to where its disk was flushed, and had been when it was last wiped. */
 interface Lost {
-  readonly flushed: Map<string, number>;
-  readonly wiped: Map<string, number>;
+  readonly flushed: Map<string, LogPosition>;
+  readonly wiped: Map<string, LogPosition | undefined>;
 }
 
 function noteFlush(
@@ -65,9 +67,12 @@ function noteFlush(
 ): void {
   if (event?.kind === "persisted" && event.record.kind === "records") {
     const last = event.record.records[event.record.records.length - 1];
-    if (last !== undefined) flushed.set(who.address, last.lsn);
+    if (last !== undefined) flushed.set(who.address, last);
+  } else if (event?.kind === "persisted" && event.record.kind === "checkpoint") {
+    const { records, upTo, promised } = event.record;
+    flushed.set(who.address, records.at(-1) ?? { lsn: upTo, ballot: promised });
   } else if (event === undefined && who.disk.length === 0) {
-    wiped.set(who.address, flushed.get(who.address) ?? 0);
+    wiped.set(who.address, flushed.get(who.address));
   }
 }
 
@@ -104,7 +109,9 @@ const names = (views: readonly View[]): string =>
 /** Whether the disk holds the record, or did until it was wiped, now or earlier. */
 function held({ address, disk }: View, record: LogRecord, { flushed, wiped }: Lost): boolean {
   if (holds(disk, record)) return true;
-  return ((disk.length === 0 ? flushed : wiped).get(address) ?? 0) >= record.lsn;
+  const last = (disk.length === 0 ? flushed : wiped).get(address);
+  // A later leader may reuse the position for a record that the lost disk never had.
+  return last !== undefined && last.lsn >= record.lsn && last.ballot >= record.ballot;
 }
 
 /**

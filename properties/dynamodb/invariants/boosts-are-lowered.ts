@@ -14,7 +14,7 @@ import { sideOf } from "../rules/request-price.ts";
  * `adaptiveDecay` of them, and they were no more than the total at first; so after as many intervals
  * as it takes to bring the total below `tolerance` of itself, and two to notice, an interval above
  * what was bought and saved must be over. Writes and strong reads, counted in what storage nodes pass
- * back. Tables that are changed meanwhile are left out.
+ * back. After a change of capacity, the highest capacity so far is the limit.
  */
 export const boostsAreLowered: Invariant = {
   kind: "invariant",
@@ -28,20 +28,25 @@ export const boostsAreLowered: Invariant = {
   watch(world) {
     const follow = followNodes(world);
     const uses = new Map<string, TableUse>();
-    const changed = new Set<string>();
+    const raised = new Map<string, number>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        noteChanges(step, changed);
+        noteChanges(step, raised);
         const passed = follow(step);
         if (passed?.config.admission !== "adaptive") return undefined;
         for (const passage of passed.passages) {
-          if (passage.kind !== "answered" || changed.has(passage.of.demand.table)) continue;
+          if (passage.kind !== "answered") continue;
           const use = useOf(passage, passed, uses);
           if (use === undefined) continue;
+          const total = Math.max(use.total, raised.get(use.name) ?? 0);
+          // An on-demand table has no provisioned total to exceed.
+          if (total === Number.POSITIVE_INFINITY) continue;
+          use.saved += replicas * (total - use.total) * (passed.config.burstSeconds + 1);
+          use.total = total;
           checked += 1;
           const wrong = account(use, passage.units, passed.config, world);
           if (wrong !== undefined) return wrong;
@@ -56,7 +61,7 @@ export const boostsAreLowered: Invariant = {
 interface TableUse {
   readonly name: string;
   /** Units a second. */
-  readonly total: number;
+  total: number;
   /** Number of the interval under way, and the units answered in it. */
   interval: number;
   units: number;
@@ -70,10 +75,15 @@ const tolerance = 0.05;
 /** Replicas of a partition, each of which saves for bursts of its own. */
 const replicas = 3;
 
-function noteChanges(step: Step, changed: Set<string>): void {
+function noteChanges(step: Step, raised: Map<string, number>): void {
   const { event } = step.by(storageNode) ?? {};
   if (event?.kind !== "message" || event.message.kind !== "rates-changed") return;
-  changed.add(event.message.table);
+  const { table, rates } = event.message;
+  for (const direction of ["read", "write"] as const) {
+    const name = `${direction}s of ${table}`;
+    const total = rates.onDemand ? Number.POSITIVE_INFINITY : rates[direction];
+    raised.set(name, Math.max(total, raised.get(name) ?? 0));
+  }
 }
 
 function useOf(

@@ -1,4 +1,6 @@
+import type { Step } from "../../../sim/kernel/observer.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
+import type { TableRates } from "../../../sim/systems/dynamodb/admission/messages.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { NodeState } from "../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
@@ -32,6 +34,7 @@ export const burstsHaveRoom: Invariant = {
   watch(world) {
     const follow = followNodes(world);
     const nodes = new Map<string, Map<string, ReferenceBucket>>();
+    const rates = new Map<string, Map<string, TableRates>>();
     let checked = 0;
     return {
       get checked() {
@@ -43,9 +46,12 @@ export const burstsHaveRoom: Invariant = {
         const { address } = passed.node;
         const buckets = nodes.get(address) ?? new Map<string, ReferenceBucket>();
         nodes.set(address, buckets);
+        const changes = rates.get(address) ?? new Map<string, TableRates>();
+        rates.set(address, changes);
+        followCapacity(step, buckets, changes);
         for (const passage of passed.passages) {
           if (passage.kind === "admitted") checked += 1;
-          const wrong = account(passage, passed, buckets);
+          const wrong = account(passage, passed, buckets, changes);
           if (wrong !== undefined) return `${address} ${wrong}`;
         }
         return undefined;
@@ -54,17 +60,33 @@ export const burstsHaveRoom: Invariant = {
   },
 };
 
+/** A change of a table's capacity resets the allocations on the node that receives it. */
+function followCapacity(
+  step: Step,
+  buckets: Map<string, ReferenceBucket>,
+  changes: Map<string, TableRates>,
+): void {
+  const { event } = step.by(storageNode)!;
+  if (event === undefined) changes.clear();
+  if (event?.kind !== "message" || event.message.kind !== "rates-changed") return;
+  const { table, rates } = event.message;
+  if (rates.version <= (changes.get(table)?.version ?? 0)) return;
+  changes.set(table, rates);
+  for (const name of buckets.keys()) if (name.includes(` ${table}`)) buckets.delete(name);
+}
+
 function account(
   passage: AdmissionEvent,
   { node, config }: Passed,
   buckets: Map<string, ReferenceBucket>,
+  changes: ReadonlyMap<string, TableRates>,
 ): string | undefined {
   if (passage.kind === "started") buckets.clear();
   if (passage.kind === "started" || passage.kind === "refused") return undefined;
   const { partition, demand, estimate } = passage.of;
   const direction = sideOf(demand);
   const table = node.state.setup.tables.get(demand.table);
-  const share = () => shareOf(node.state, table, direction);
+  const share = () => shareOf(node.state, table, direction, changes.get(demand.table));
   const allocated = bucketOf(buckets, `${direction} ${partition}`, share, node.clock);
   const whole = bucketOf(buckets, direction, () => nodeCapacity(config, direction), node.clock);
   const price =
@@ -89,12 +111,14 @@ function shareOf(
   { setup: { config, routes } }: NodeState,
   table: TableSpec | undefined,
   direction: Direction,
+  changed: TableRates | undefined,
 ): number {
   const limit = direction === "read" ? config.partitionReadLimit : config.partitionWriteLimit;
   if (table === undefined) return limit;
   let partitions = 0;
   for (const route of routes.values()) if (route.table === table.name) partitions += 1;
-  return Math.min(limit, takesAtOnce(table.capacity, direction, config) / partitions);
+  const total = changed?.[direction] ?? takesAtOnce(table.capacity, direction, config);
+  return Math.min(limit, total / partitions);
 }
 
 const nodeCapacity = (

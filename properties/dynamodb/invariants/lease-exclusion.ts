@@ -1,3 +1,4 @@
+import type { Address } from "../../../sim/kernel/role.ts";
 import { ballotText } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
@@ -16,6 +17,8 @@ export const leaseExclusion: Invariant = {
   watches: [replica],
 
   watch: ofEachGroup((world) => {
+    // A former leader may no longer be a member, so the current peers are not enough.
+    const leaders = new Set<Address>();
     let checked = 0;
     return {
       get checked() {
@@ -25,7 +28,9 @@ export const leaseExclusion: Invariant = {
         const move = step.by(replica);
         if (move === undefined || !serves(move.who)) return undefined;
         checked += 1;
-        for (const member of move.who.state.peers) {
+        leaders.add(move.who.address);
+        for (const member of leaders) {
+          if (member === move.who.address) continue;
           const other = world.at(member, replica);
           if (other === undefined || !serves(other)) continue;
           return `${describe(move.who)} and ${describe(other)} serve at the same time`;

@@ -50,7 +50,10 @@ export const logsAgree: Invariant = {
 };
 
 const isSame = (left: LogRecord, right: LogRecord): boolean =>
-  left.request === right.request && left.key === right.key && left.value === right.value;
+  left.request === right.request &&
+  left.key === right.key &&
+  left.value === right.value &&
+  left.order?.kind === right.order?.kind;
 
 const text = ({ request, key, value }: LogRecord): string =>
   key === "" ? "a leader's own record" : `r${request} ${key}=${value ?? "none"}`;

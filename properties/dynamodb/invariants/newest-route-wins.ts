@@ -42,6 +42,7 @@ export const newestRouteWins: Invariant = {
           const stale = staleIn(map, route, version);
           if (stale !== undefined) return `${address} ${stale}`;
         }
+        forgetEvicted(step, newest);
         return undefined;
       },
     };
@@ -60,6 +61,15 @@ interface Keeper {
   readonly map: PartitionMap;
   /** What it has just been told. */
   readonly told: readonly Route[];
+}
+
+/** After a full cache has evicted a route, its router cannot tell that a later response is stale. */
+function forgetEvicted(step: Step, newest: Map<string, number>): void {
+  const state = step.by(requestRouter)?.who.state;
+  if (state === undefined || state.cached.size < state.setup.config.routesCached) return;
+  for (const place of newest.keys()) {
+    if (!state.cached.has(place.slice(0, place.indexOf(" ")))) newest.delete(place);
+  }
 }
 
 function keeperOf(step: Step): Keeper | undefined {

@@ -32,8 +32,8 @@ export const oneChangeAtATime: Invariant = {
         if (seen.get(address) === newest.lsn) return undefined;
         seen.set(address, newest.lsn);
         const previous = memberships[memberships.length - 2];
-        checked += 1;
         if (role !== "leader" || previous === undefined) return undefined;
+        checked += 1;
         if (previous.lsn > committed) {
           return `${address} changes its group at ${newest.lsn}, though the change at ${previous.lsn} is not committed`;
         }

@@ -31,8 +31,10 @@ export const shardsServeTwoReaders: Invariant = {
           if (world.at(effect.to, streamConsumer)?.state.setup.replication !== undefined) continue;
           const { shard } = effect.message;
           checked += 1;
-          const readers = served.get(shard) ?? new Map<Address, number>();
-          served.set(shard, readers);
+          // A server that restarts has lost its connections and admits readers anew.
+          const name = `${shard} ${move.who.starts}`;
+          const readers = served.get(name) ?? new Map<Address, number>();
+          served.set(name, readers);
           readers.set(effect.to, world.now);
           for (const [reader, at] of readers) {
             if (world.now - at > seconds(1)) readers.delete(reader);

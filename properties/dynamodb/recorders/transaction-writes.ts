@@ -11,6 +11,7 @@ import type {
   PreparedPart,
   TransactionId,
 } from "../../../sim/systems/dynamodb/messages/transactions.ts";
+import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
 
 export interface TransactionWrite {
   readonly id: TransactionId;
@@ -24,18 +25,18 @@ export function followTransactionWrites(): (
   table: string,
   record: LogRecord,
 ) => TransactionWrite | undefined {
-  const prepared = new Map<string, PreparedPart>();
+  const prepared = new Map<string, readonly PreparedPart[]>();
   return (table, { key, lsn, extras, deleteStamp }) => {
     const place = `${table} ${key}`;
-    const part = prepared.get(place);
-    if (extras?.transaction !== undefined) {
-      prepared.set(place, extras.transaction);
-      return undefined;
-    }
+    const before = prepared.get(place) ?? [];
+    const waiting = waitingParts(extras);
+    if (waiting.length > 0) prepared.set(place, waiting);
+    else prepared.delete(place);
+    const written = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
+    const part = before.find(
+      ({ id, stamp }) => stamp === written && waiting.every((other) => other.id !== id),
+    );
     if (part === undefined) return undefined;
-    prepared.delete(place);
-    const isMade = extras?.stamp === part.stamp && extras.made === undefined;
-    if (!isMade && deleteStamp !== part.stamp) return undefined;
     const { partition, sort } = parseItemKey(key);
     return {
       id: part.id,

@@ -1,0 +1,31 @@
+import { itemKeyOf, itemName } from "../../../sim/client/item-key.ts";
+import type { Step } from "../../../sim/kernel/observer.ts";
+import { parseItemKey } from "../../../sim/parts/primary-key.ts";
+import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
+import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
+import type { CommittedWrite } from "../../system-checks.ts";
+
+/** A single-partition transaction is logged under its coordinator's request ID. This maps it to the client's. */
+export function followSinglePartitionWrites() {
+  const clientRequests = new Map<number, number>();
+  return {
+    observe(step: Step): void {
+      const move = step.by(transactionCoordinator);
+      if (move === undefined) return;
+      for (const effect of move.effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "write-together") continue;
+        const { request } = effect.message;
+        const about = move.who.state.asks.get(request)?.about;
+        if (about?.kind === "at-once") clientRequests.set(request, about.asker.request);
+      }
+    },
+    locate(table: string, record: LogRecord): CommittedWrite | undefined {
+      const request = clientRequests.get(record.request);
+      // `made` means that the record left the value as it was.
+      if (request === undefined || record.extras?.made !== undefined) return undefined;
+      const { partition: key, sort } = parseItemKey(record.key);
+      const part = { item: itemName(itemKeyOf({ key, sort, table })), token: `at-once/${request}` };
+      return { request, position: record.lsn, value: record.value, part };
+    },
+  };
+}

@@ -41,6 +41,8 @@ export interface RunConditions {
   readonly history: History;
   readonly world: World;
   readonly marks: ReadonlyMap<string, number>;
+  /** When each coverage point was last reached, in µs. It shows whether background work was still running. */
+  readonly lastMarked: ReadonlyMap<string, number>;
   readonly loadEnds: Duration;
   /** The idle time between the workload and the final reads. */
   readonly settle: Duration;

@@ -9,6 +9,7 @@ import { readCommits } from "./commits.ts";
 import { copiesOf } from "./copies.ts";
 import { invariants } from "./every-invariant.ts";
 import { groupEnvironment } from "./exploration/group-environment.ts";
+import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
 import { dynamodbMeasures } from "./measures.ts";
 import { requestPath } from "./path-measures.ts";
@@ -22,9 +23,12 @@ import { recordTableChanges } from "./recorders/table-changes.ts";
 import { watchTokens } from "./recorders/token-levels.ts";
 import { documentSize } from "./rules/document-size.ts";
 import { servesUntil } from "./serves-until.ts";
+import { dynamodbTiming } from "./timing.ts";
 
 export const dynamodbChecks: SystemChecks = {
   invariants,
+  guarantees: dynamodbGuarantees,
+  timing: dynamodbTiming,
   readCommits,
   recorders: (loadEnds) => [
     { measures: dynamodbMeasures, isOfHistory: true },

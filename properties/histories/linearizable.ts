@@ -32,7 +32,7 @@ export const linearizable: HistoryProperty = {
         reason: "no linearizable read or conditional write completed",
       };
     }
-    const answer = check(parts, keyValue);
+    const answer = checkWithoutUnloggedWrites(operations) ?? check(parts, keyValue);
     switch (answer.verdict) {
       case "holds":
         return {
@@ -57,6 +57,24 @@ export const linearizable: HistoryProperty = {
     }
   },
 };
+
+/**
+ * Each increment with an unknown outcome doubles the search. Such a write need not have happened, so a
+ * legal order without those that never reached the log is also a legal order of the whole history.
+ * Returns undefined if this shortcut finds no order.
+ */
+function checkWithoutUnloggedWrites(operations: readonly Operation[]) {
+  const single = singly(operations);
+  const isUnlogged = ({ outcome, position }: Operation): boolean =>
+    outcome === "info" && position === undefined;
+  if (
+    !single.some((each) => each.kind === "update" && isUnlogged(each)) ||
+    single.every(({ position }) => position === undefined)
+  )
+    return undefined;
+  const answer = check(partsOf(single.filter((each) => !isUnlogged(each))), keyValue);
+  return answer.verdict === "holds" ? answer : undefined;
+}
 
 /** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */
 export const observesState = ({ kind, condition, outcome }: Operation): boolean =>

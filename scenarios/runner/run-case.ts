@@ -87,6 +87,7 @@ export function runCase(
   const meter = options.usage ? checks.meter?.(at(phases.loadEnds)) : undefined;
   const drawn = (options.record && checks.drawn?.(at(phases.loadEnds))) || [];
   const hashes = recordFingerprint();
+  const lastMarked = new Map<string, number>();
   const simulation = createSimulation({
     seed: options.seed,
     ...worldOf(assembled),
@@ -95,6 +96,7 @@ export function runCase(
     ...(options.scratch === undefined ? {} : { scratch: options.scratch }),
     observers: [
       watch.observer,
+      { onMark: (_from, name, now) => void lastMarked.set(name, now) },
       history.observer,
       hashes.observer,
       ...recorders.flatMap(({ observer = [] }) => observer),
@@ -110,7 +112,7 @@ export function runCase(
   const stopped = runPhases(simulation, assembled, options);
   const { world, marks: left } = simulation;
   const invariants = watch.findings(world);
-  const outcome = { history: history.history(), world, marks: left };
+  const outcome = { lastMarked, history: history.history(), world, marks: left };
   const { expect, guarantees, skipped } = selectChecks(chosen, assembled, outcome);
   const finals =
     stopped === undefined

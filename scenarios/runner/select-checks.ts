@@ -22,7 +22,7 @@ const maxOperations = 200_000;
 export function selectChecks(
   chosen: Case,
   assembled: Assembled,
-  outcome: Pick<RunConditions, "history" | "world" | "marks">,
+  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
 ): SelectedChecks {
   const run = describeRun(assembled, outcome);
   const { recovery } = systemTiming(assembled.system);
@@ -70,7 +70,7 @@ export function selectChecks(
 
 const describeRun = (
   { system, schedule, deployment, clientGroups, phases: { loadEnds, auditAt } }: Assembled,
-  outcome: Pick<RunConditions, "history" | "world" | "marks">,
+  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
 ): RunConditions => ({
   ...outcome,
   settings: settingValues(system),

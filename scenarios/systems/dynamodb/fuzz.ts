@@ -1,22 +1,34 @@
-import { wholeFrom } from "../../../properties/generators/draw.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
-import { drawNetwork } from "../../fuzz/draw-network.ts";
+import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
+import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
+import { pick } from "../../../properties/generators/draw.ts";
+import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
+import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
-import { dynamodb } from "../dynamodb.ts";
+import { drawCapacityRun } from "./fuzz/capacity-run.ts";
+import { drawGroupRun } from "./fuzz/group-run.ts";
+import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs.ts";
+import { drawTableRun } from "./fuzz/table-run.ts";
 
-export const drawDynamodbRun: FuzzGenerator = (random) => ({
-  system: dynamodb(),
-  topology: {
-    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
-    ...drawNetwork(random),
-  },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 20 }),
-    writes: 0.5,
-    keys: uniformKeys({ keys: wholeFrom(random, 1, 4) }),
-  }),
-  duration: seconds(20),
-});
+const weights: readonly (readonly [FuzzGenerator, number])[] = [
+  [drawTableRun, 9],
+  [drawGroupRun, 5],
+  [drawCapacityRun, 3],
+  [drawGlobalTableRun, 1],
+  [drawStrongTableRun, 2],
+];
+
+const generators = weights.flatMap(([generator, weight]) =>
+  Array<FuzzGenerator>(weight).fill(generator),
+);
+
+/** Fuzz runs spend their time on more invariants instead of DynamoDB's metrics. */
+const checks: SystemChecks = {
+  ...dynamodbChecks,
+  invariants: [...dynamodbChecks.invariants, ...detailedInvariants],
+  recorders: () => [],
+};
+
+export const drawDynamodbRun: FuzzGenerator = (random) => {
+  const run = pick(random, generators)(random);
+  return { ...run, system: underTest(run.system, checks, dynamodbDriver) };
+};

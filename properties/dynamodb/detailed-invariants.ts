@@ -1,0 +1,30 @@
+import type { Invariant } from "../property.ts";
+import { consumersKeepOrder } from "./detailed-invariants/consumers-keep-order.ts";
+import { itemsMatchTheLog } from "./detailed-invariants/items-match-the-log.ts";
+import { leasesAreGranted } from "./detailed-invariants/leases-are-granted.ts";
+import { onlyLeadersCommit } from "./detailed-invariants/only-leaders-commit.ts";
+import { readsMatchTheItems } from "./detailed-invariants/reads-match-the-items.ts";
+import { splitsDivideTraffic } from "./detailed-invariants/splits-divide-traffic.ts";
+import { streamImagesMatch } from "./detailed-invariants/stream-images-match.ts";
+import { transactionsReleaseItems } from "./detailed-invariants/transactions-release-items.ts";
+import { versionsNeverRegress } from "./detailed-invariants/versions-never-regress.ts";
+import { votesAreValid } from "./detailed-invariants/votes-are-valid.ts";
+import { writesFollowReaders } from "./detailed-invariants/writes-follow-readers.ts";
+
+/**
+ * Additional invariants for fuzz runs. They keep every write in memory and compare whole replicas, which
+ * is affordable only in short runs on small tables that start empty.
+ */
+export const detailedInvariants: readonly Invariant[] = [
+  votesAreValid,
+  leasesAreGranted,
+  onlyLeadersCommit,
+  itemsMatchTheLog,
+  readsMatchTheItems,
+  transactionsReleaseItems,
+  writesFollowReaders,
+  versionsNeverRegress,
+  streamImagesMatch,
+  consumersKeepOrder,
+  splitsDivideTraffic,
+];

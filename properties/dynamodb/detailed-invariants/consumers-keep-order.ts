@@ -1,0 +1,34 @@
+import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
+import type { Invariant } from "../../property.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+export const consumersKeepOrder: Invariant = {
+  kind: "invariant",
+  name: "consumers-keep-order",
+  statement:
+    "A stream consumer first processes the changes of an item in the order they were made.",
+  source: "developer guide, Streams (a parent shard is processed before its children)",
+  watches: [streamConsumer],
+  onOccasion: true,
+  watch() {
+    const processed = new Map<string, readonly number[]>();
+    return countingWatcher((step, count) => {
+      const { who, effects } = step.by(streamConsumer)!;
+      for (const effect of effects) {
+        if (effect.kind !== "note" || effect.fact.kind !== "stream-applied") continue;
+        for (const { key, sequence } of (effect.fact as StreamApplied).records) {
+          const earlier = processed.get(`${who.address} ${key}`) ?? [];
+          // A consumer may repeat a batch after a crash.
+          if (earlier.includes(sequence)) continue;
+          count();
+          const last = earlier.at(-1) ?? 0;
+          if (sequence < last)
+            return `${who.address} processed change ${sequence} of ${JSON.stringify(key)} after change ${last}`;
+          processed.set(`${who.address} ${key}`, [...earlier, sequence]);
+        }
+      }
+      return undefined;
+    });
+  },
+};

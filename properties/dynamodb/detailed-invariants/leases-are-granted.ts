@@ -1,0 +1,75 @@
+import type { World } from "../../../sim/kernel/observer.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import { type Ballot, ballotText, noBallot } from "../../../sim/parts/ballot.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
+import { doorOf } from "../../../sim/systems/dynamodb/tables.ts";
+import type { Invariant } from "../../property.ts";
+import { isMajority } from "../../rules/majority.ts";
+import type { ReplicaView } from "../groups/replication-groups.ts";
+import { serves } from "../invariants/lease-exclusion.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** `lease-exclusion` needs an election at the right moment. This check fails as soon as one could do harm. */
+export const leasesAreGranted: Invariant = {
+  kind: "invariant",
+  name: "leases-are-granted",
+  statement: "Followers remember a lease for at least as long as their leader relies on it.",
+  source: "ATC '22, §3, §6.2",
+  watches: [replica],
+  onOccasion: true,
+  watch: (world) =>
+    countingWatcher((step, count) => {
+      const { who, event } = step.by(replica)!;
+      if (event?.kind !== "message" || !serves(who)) return undefined;
+      if (event.message.kind !== "forward" && event.message.kind !== "heartbeat-ack")
+        return undefined;
+      count();
+      const {
+        peers,
+        members,
+        memberships,
+        promised,
+        leaseEnd,
+        setup: { config },
+      } = who.state;
+      const forgetsBefore = (peer: Address, end: number): boolean =>
+        remainingGrant(world.at(peer, replica), promised) < end - who.clock;
+      const forgetful = peers.find((peer) =>
+        forgetsBefore(peer, lastGrant(world, who, peer) + config.leaderLease - config.clockBound),
+      );
+      if (forgetful !== undefined) {
+        return `${who.address} relies on a lease of ballot ${ballotText(promised)} for longer than ${forgetful} remembers granting it`;
+      }
+      // Followers take over the grants of a removed member only when they log the change.
+      if (memberships.length > 1) return undefined;
+      const unaware = peers.filter((peer) => forgetsBefore(peer, leaseEnd));
+      if (!isMajority(unaware.length, members.length)) return undefined;
+      return `${who.address} serves in ballot ${ballotText(promised)}, but ${unaware.join(" and ")} could elect a leader that does not wait for its lease`;
+    }),
+};
+
+/** Returns when the last grant that the leader or its node counts for this follower began, on the leader's clock. */
+function lastGrant(
+  world: World,
+  { state: { progress, setup } }: ReplicaView,
+  peer: Address,
+): number {
+  const own = progress.get(peer)?.granted ?? Number.NEGATIVE_INFINITY;
+  const node = setup.node && world.at(setup.node, storageNode)?.state;
+  const since = node?.covers.get(setup.partition ?? "")?.since.get(doorOf(peer));
+  const granted = node?.peers.get(doorOf(peer))?.granted;
+  return since !== undefined && granted !== undefined && granted >= since
+    ? Math.max(own, granted)
+    : own;
+}
+
+/** Returns how long the replica would make a new leader wait. One that is down or joining cannot vote at all. */
+function remainingGrant(view: ReplicaView | undefined, ballot: Ballot): number {
+  if (view === undefined || view.state.role === "joining" || view.state.delegated === ballot)
+    return Number.POSITIVE_INFINITY;
+  const grants = view.state.grants.filter(
+    (grant) => grant.ballot === ballot || grant.ballot === noBallot,
+  );
+  return Math.max(0, ...grants.map(({ until }) => until - view.clock));
+}

@@ -1,0 +1,123 @@
+import type { Done, PageItem } from "../../../sim/client/operation.ts";
+import { entriesOf, lookUp } from "../../../sim/parts/ordered-map.ts";
+import { parseEntryKey, parseItemKey } from "../../../sim/parts/primary-key.ts";
+import type { AnyRequest, PagePart } from "../../../sim/systems/dynamodb/messages/own.ts";
+import type { Item } from "../../../sim/systems/dynamodb/messages/records.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { isIndexTable } from "../../../sim/systems/dynamodb/tables.ts";
+import type { Invariant } from "../../property.ts";
+import { placeOf } from "../indexes/entry-place.ts";
+import { expectedEntry } from "../indexes/expected-entry.ts";
+import { serves } from "../invariants/lease-exclusion.ts";
+import { owns } from "../rules/key-range.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Covers the reads that history checks leave out: eventually consistent reads, filters and indexes. */
+export const readsMatchTheItems: Invariant = {
+  kind: "invariant",
+  name: "reads-match-the-items",
+  statement:
+    "A read returns only committed items of a replica that may serve it, and an LSI matches its table.",
+  source: "developer guide, read consistency (read committed) and LSIs",
+  watches: [replica],
+  onOccasion: true,
+  watch() {
+    const reads = new Map<string, AnyRequest>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(replica)!;
+      const { address, state } = who;
+      if (event?.kind === "message" && event.message.kind === "forward") {
+        const fetch = effects.find((effect) => effect.kind === "fetch");
+        const { request } = event.message;
+        // A quorum read across Regions needs no lease. `linearizable` checks it.
+        if (fetch === undefined || state.readsHere?.has(request.request)) return undefined;
+        reads.set(`${address} ${fetch.ticket}`, request);
+        if ("consistency" in request && request.consistency === "eventual") {
+          return hasItems(state)
+            ? undefined
+            : `${address} accepted read r${request.request} without a copy of the items`;
+        }
+        return serves(who)
+          ? undefined
+          : `${address} accepted strong read r${request.request} without a lease`;
+      }
+      const read = event?.kind === "fetched" ? reads.get(`${address} ${event.ticket}`) : undefined;
+      if (read === undefined) return undefined;
+      for (const effect of effects) {
+        if (
+          effect.kind !== "send" ||
+          effect.message.kind !== "done" ||
+          effect.message.request !== read.request
+        )
+          continue;
+        count();
+        const problem = checkResponse(state, read, effect.message);
+        if (problem !== undefined) return `in read r${read.request}, ${address} ${problem}`;
+      }
+      return undefined;
+    });
+  },
+};
+
+const hasItems = ({ role, setup }: Readonly<ReplicaState>): boolean =>
+  role !== "recovering" && role !== "joining" && setup.kind !== "log";
+
+function checkResponse(
+  state: Readonly<ReplicaState>,
+  read: AnyRequest,
+  { value, page }: Done,
+): string | undefined {
+  if (read.kind === "query" || read.kind === "scan") {
+    return read.index === undefined
+      ? checkPage(state, read, page?.items ?? [])
+      : checkLocalIndex(state, read.index);
+  }
+  if (!owns(state.range, read.key)) return "served a key outside its range";
+  const stored = lookUp(state.items, read.key)?.value;
+  return value === stored
+    ? undefined
+    : `returned ${value ?? "nothing"}, but the committed value is ${stored ?? "nothing"}`;
+}
+
+function checkPage(
+  { items }: Readonly<ReplicaState>,
+  { table, filter }: PagePart,
+  returned: readonly PageItem[],
+): string | undefined {
+  const stored = entriesOf(items);
+  const parseKey = isIndexTable(table ?? "") ? parseEntryKey : parseItemKey;
+  const isSource = (shown: PageItem, key: string, { value, extras }: Item): boolean => {
+    if (value === undefined || value !== shown.value) return false;
+    if (filter !== undefined && extras?.attributes?.[filter.attribute] !== filter.equals)
+      return false;
+    if (table === undefined) return key === shown.key;
+    const { partition, sort } = parseKey(key);
+    return partition === shown.key && sort === shown.sort;
+  };
+  const wrong = returned.find((shown) => !stored.some(([key, item]) => isSource(shown, key, item)));
+  return (
+    wrong &&
+    `returned ${wrong.key}=${wrong.value}, which is not committed or does not pass the filter`
+  );
+}
+
+function checkLocalIndex(
+  { setup, items, locals }: Readonly<ReplicaState>,
+  name: string,
+): string | undefined {
+  const index = setup.derived?.table.indexes?.find((each) => each.name === name);
+  const entries = locals?.entries.get(name);
+  if (index === undefined || entries === undefined) return `has no LSI ${name}`;
+  const found = new Map(
+    entriesOf(entries).map(([key, { value }]) => {
+      const { partition, sort, of } = parseEntryKey(key);
+      return [placeOf(partition, sort, of), value];
+    }),
+  );
+  const expected = entriesOf(items).flatMap(([key, item]) => expectedEntry(index, key, item) ?? []);
+  const isEqual =
+    expected.length === found.size &&
+    expected.every(({ place, shows }) => found.get(place) === shows);
+  return isEqual ? undefined : `used LSI ${name}, whose entries do not match the items`;
+}

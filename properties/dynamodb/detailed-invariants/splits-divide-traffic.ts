@@ -1,0 +1,34 @@
+import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
+import type { Invariant } from "../../property.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+export const splitsDivideTraffic: Invariant = {
+  kind: "invariant",
+  name: "splits-divide-traffic",
+  statement: "A hot partition is split at a point among the keys that were requested.",
+  source: "ATC '22, §4.4 (the split point follows the observed key distribution)",
+  watches: [storageNode],
+  onOccasion: true,
+  watch() {
+    const requested = new Map<string, Set<string>>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(storageNode)!;
+      if (event?.kind === "message" && event.message.kind === "forward") {
+        const { partition = "", request } = event.message;
+        requested.set(partition, (requested.get(partition) ?? new Set<string>()).add(request.key));
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "split-wanted") continue;
+        const { partition, at, cause } = effect.message;
+        if (cause !== "consumption") continue;
+        count();
+        const keys = [...(requested.get(partition) ?? [])];
+        // A split that isolates a hot item is at its key or directly after it.
+        if (keys.some((key) => key <= at) && keys.some((key) => key >= at || at.startsWith(key)))
+          continue;
+        return `${who.address} requested a split of ${partition} at ${JSON.stringify(at)}, which leaves all traffic on one side`;
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,49 @@
+import type { Value } from "../../../sim/parts/condition.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { Invariant } from "../../property.ts";
+import { withStream } from "../groups/replicas-with.ts";
+import { followCommitted, isOfAnItem } from "../recorders/committed-records.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+export const streamImagesMatch: Invariant = {
+  kind: "invariant",
+  name: "stream-images-match",
+  statement: "A stream record has the old and new images that the stream's view type specifies.",
+  source: "developer guide, Streams (StreamViewType)",
+  watches: [replica],
+  concerns: withStream,
+  onOccasion: true,
+  watch() {
+    const readCommitted = followCommitted();
+    const values = new Map<string, Value | undefined>();
+    const images = new Map<string, string>();
+    return countingWatcher((step, count) => {
+      const { who, effects } = step.by(replica)!;
+      const { table, partition, derived } = who.state.setup;
+      const view = derived?.table.stream?.view ?? "keys-only";
+      for (const { key, lsn, value } of readCommitted(step)?.records.filter(isOfAnItem) ?? []) {
+        const before = view.includes("old") ? values.get(`${table} ${key}`) : undefined;
+        images.set(
+          `${partition} ${lsn}`,
+          describeImages(before, view.includes("new") ? value : undefined),
+        );
+        values.set(`${table} ${key}`, value);
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "stream-append") continue;
+        for (const { sequence, before, after } of effect.message.records) {
+          count();
+          const found = describeImages(before?.value, after?.value);
+          const expected =
+            images.get(`${partition} ${sequence}`) ?? "no record, because none is committed there";
+          if (found !== expected)
+            return `${who.address} published ${found} at position ${sequence}, expected ${expected}`;
+        }
+      }
+      return undefined;
+    });
+  },
+};
+
+const describeImages = (before: Value | undefined, after: Value | undefined): string =>
+  `old image ${before ?? "none"} and new image ${after ?? "none"}`;

@@ -1,0 +1,39 @@
+import { lookUp } from "../../../sim/parts/ordered-map.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import type { Invariant } from "../../property.ts";
+import { withTransactions } from "../groups/replicas-with.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+export const transactionsReleaseItems: Invariant = {
+  kind: "invariant",
+  name: "transactions-release-items",
+  statement: "A leader that accepts a commit or a cancel releases the item from that transaction.",
+  source: "ATC '23, §3.3, Listing 4",
+  watches: [replica],
+  concerns: withTransactions,
+  onOccasion: true,
+  watch: () =>
+    countingWatcher((step, count) => {
+      const {
+        who: { address, state },
+        event,
+        effects,
+      } = step.by(replica)!;
+      if (event?.kind !== "message" || event.message.kind !== "forward") return undefined;
+      const { request } = event.message;
+      if (request.kind !== "commit-part" && request.kind !== "cancel-part") return undefined;
+      if (
+        effects.some(
+          (effect) =>
+            effect.kind === "send" && ["not-leader", "out-of-range"].includes(effect.message.kind),
+        )
+      )
+        return undefined;
+      count();
+      const id = request.kind === "cancel-part" ? request.id : request.part.id;
+      const item = state.tentative?.get(request.key) ?? lookUp(state.items, request.key);
+      if (waitingParts(item?.extras).every((part) => part.id !== id)) return undefined;
+      return `${address} keeps ${JSON.stringify(request.key)} prepared for ${id} after its "${request.kind}"`;
+    }),
+};

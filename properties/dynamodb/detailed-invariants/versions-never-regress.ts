@@ -1,0 +1,40 @@
+import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { Invariant } from "../../property.ts";
+import { followCommitted, isOfAnItem } from "../recorders/committed-records.ts";
+import { isLater } from "../rules/last-writer.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Convergence checks miss a stale write if a newer one overwrites it before the run ends. */
+export const versionsNeverRegress: Invariant = {
+  kind: "invariant",
+  name: "versions-never-regress",
+  statement: "A GSI entry or an item of a global table is never replaced by an older version.",
+  source: "developer guide, GSIs and global tables (last writer wins)",
+  watches: [replica],
+  onOccasion: true,
+  watch() {
+    const readCommitted = followCommitted();
+    const lastWrites = new Map<string, LogRecord>();
+    return countingWatcher((step, count) => {
+      const { table, records = [] } = readCommitted(step) ?? {};
+      for (const record of records.filter(isOfAnItem)) {
+        const name = `${table} ${record.key}`;
+        const last = lastWrites.get(name);
+        if ((record.extras?.source ?? record.extras?.global) !== undefined)
+          lastWrites.set(name, record);
+        if (last === undefined) continue;
+        count();
+        if (!isOlder(record, last)) continue;
+        return `${step.who.address} committed a version of ${JSON.stringify(record.key)} at position ${record.lsn} that is older than the one at ${last.lsn}`;
+      }
+      return undefined;
+    });
+  },
+};
+
+/** A write that has lost its version counts as older. */
+function isOlder({ extras: next }: LogRecord, { extras: last }: LogRecord): boolean {
+  if (last?.global === undefined) return (next?.source ?? 0) < (last?.source ?? 0);
+  return next?.global === undefined || isLater(last.global, next.global);
+}

@@ -1,0 +1,64 @@
+import type { World } from "../../../sim/kernel/observer.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import { type Ballot, ballotText } from "../../../sim/parts/ballot.ts";
+import type { AppendAck } from "../../../sim/parts/consensus/messages.ts";
+import { isLeading } from "../../../sim/parts/consensus/state.ts";
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
+import type { DiskRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { Invariant } from "../../property.ts";
+import type { ReplicaView } from "../groups/replication-groups.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Finds a bad vote when it is sent, without waiting for the rare crash that would make it harmful. */
+export const votesAreValid: Invariant = {
+  kind: "invariant",
+  name: "votes-are-valid",
+  statement:
+    "A replica sends a promise only after it is on disk, and acknowledges only records that match the leader's log.",
+  source: "Lamport 2001, §2.2 and §2.5",
+  watches: [replica],
+  onOccasion: true,
+  watch: (world) =>
+    countingWatcher((step, count) => {
+      const { who, effects } = step.by(replica)!;
+      for (const effect of effects) {
+        if (effect.kind !== "send") continue;
+        const { message, to } = effect;
+        if (message.kind === "promised" || message.kind === "prepare") {
+          count();
+          if (who.disk.some((record) => storesBallot(record, message.ballot))) continue;
+          return `${who.address} sent "${message.kind}" for ballot ${ballotText(message.ballot)} before the ballot was on its disk`;
+        }
+        if (message.kind !== "append-ack" && message.kind !== "heartbeat-ack") continue;
+        const problem = checkAcknowledgment(world, who, to, message, count);
+        if (problem !== undefined) return problem;
+      }
+      return undefined;
+    }),
+};
+
+const storesBallot = (record: DiskRecord, ballot: Ballot): boolean =>
+  (record.kind === "promise" && record.ballot >= ballot) ||
+  (record.kind === "checkpoint" && record.promised >= ballot);
+
+function checkAcknowledgment(
+  world: World,
+  { address, state }: ReplicaView,
+  to: Address,
+  { ballot, upTo }: Omit<AppendAck, "kind">,
+  count: () => void,
+): string | undefined {
+  if (ballot < state.promised) {
+    return `${address} acknowledged ballot ${ballotText(ballot)} after it promised ${ballotText(state.promised)}`;
+  }
+  const leader = world.at(to, replica)?.state;
+  if (leader === undefined || !isLeading(leader) || leader.promised !== ballot) return undefined;
+  for (let lsn = Math.max(state.committed + 1, leader.log.first); lsn <= upTo; lsn += 1) {
+    count();
+    const [own, expected] = [recordAt(state.log, lsn), recordAt(leader.log, lsn)];
+    if (own?.request === expected?.request && own?.key === expected?.key) continue;
+    return `${address} acknowledged position ${lsn}, where its log differs from that of the leader ${to}`;
+  }
+  return undefined;
+}

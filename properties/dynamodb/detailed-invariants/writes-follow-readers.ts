@@ -1,0 +1,58 @@
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { Invariant } from "../../property.ts";
+import { withTransactions } from "../groups/replicas-with.ts";
+import { followCommitted } from "../recorders/committed-records.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Checked within one ballot. Across leaders the rule depends on clocks, and `transactions-serializable` checks it. */
+export const writesFollowReaders: Invariant = {
+  kind: "invariant",
+  name: "writes-follow-readers",
+  statement: "After a timestamped read of an item, no write to it takes an earlier timestamp.",
+  source: "ATC '23, §4; timestamp ordering (Bernstein and Goodman 1981)",
+  watches: [replica],
+  concerns: withTransactions,
+  onOccasion: true,
+  watch() {
+    const readCommitted = followCommitted();
+    const requests = new Map<number, { readonly key: string; readonly stamp?: number }>();
+    const lastRead = new Map<string, number>();
+    const lastWritten = new Map<string, number>();
+    return countingWatcher((step, count) => {
+      const {
+        who: { address, state },
+        event,
+        effects,
+      } = step.by(replica)!;
+      const nameRead = (key: string): string => `${address} ${state.promised} ${key}`;
+      if (
+        event?.kind === "message" &&
+        event.message.kind === "forward" &&
+        event.message.request.kind === "read-part"
+      ) {
+        requests.set(event.message.request.request, event.message.request);
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send" || effect.message.kind !== "done") continue;
+        const read = requests.get(effect.message.request);
+        if (read?.stamp !== undefined)
+          lastRead.set(
+            nameRead(read.key),
+            Math.max(read.stamp, lastRead.get(nameRead(read.key)) ?? 0),
+          );
+      }
+      for (const { key, lsn, extras, deleteStamp } of readCommitted(step)?.records ?? []) {
+        const written = deleteStamp ?? extras?.stamp;
+        const item = `${state.setup.table} ${key}`;
+        if (written === undefined || written === lastWritten.get(item)) continue;
+        lastWritten.set(item, written);
+        const read = lastRead.get(nameRead(key));
+        if (read === undefined) continue;
+        count();
+        if (written < read)
+          return `${address} wrote ${JSON.stringify(key)} at position ${lsn} with timestamp ${written}, after a read with timestamp ${read}`;
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,181 @@
+/** The conditions under which DynamoDB does not give a guarantee. Each function returns the reason. */
+
+import { entriesOf } from "../../sim/parts/ordered-map.ts";
+import { recordAt } from "../../sim/parts/replicated-log.ts";
+import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
+import { waitingParts } from "../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import { entryOf, isLedger } from "../../sim/systems/dynamodb/transactions/ledger.ts";
+import { destroyedBy } from "../generators/fault-atlas.ts";
+import type { RunConditions } from "../guarantee.ts";
+import { classifyFinalReads } from "../histories/recovers-after-healing.ts";
+import { singly } from "../histories/singly.ts";
+import { maxClockDivergence } from "./clock-error.ts";
+import { type ReplicaView, replicationGroups } from "./groups/replication-groups.ts";
+import { dynamodbTiming, readDuration } from "./timing.ts";
+
+type Exemption = (run: RunConditions) => string | undefined;
+
+export const anyOf =
+  (...exemptions: readonly Exemption[]): Exemption =>
+  (run) =>
+    exemptions.map((exemption) => exemption(run)).find((reason) => reason !== undefined);
+
+export const unsafeQuorum: Exemption = ({ faults, settings }) => {
+  if (settings.writeQuorum === "1" && faults.length > 0)
+    return "with writeQuorum=1, a failover can lose acknowledged writes";
+  const lying = faults.find(
+    (fault) => fault.kind !== "wipe" && destroyedBy(fault)?.startsWith("storage-"),
+  );
+  return lying && `the disk of ${destroyedBy(lying)} loses writes that it reported as flushed`;
+};
+
+export const unsafeLeases: Exemption = ({ faults, settings }) =>
+  maxClockDivergence(faults, readDuration(settings, "leaderLease")) >
+  readDuration(settings, "clockBound")
+    ? "clocks can diverge by more than clockBound within one lease"
+    : undefined;
+
+/** A new leader bounds its predecessor's read timestamps by its own clock, so absolute skew matters. */
+export const unsafeReadTimestamps: Exemption = ({ faults, settings, loadEnds }) =>
+  [
+    settings.readsInOneRound,
+    settings.olderTransactionsPass,
+    settings.transactionsWaitTogether,
+  ].includes("on") && maxClockDivergence(faults, loadEnds) > readDuration(settings, "clockBound")
+    ? "read timestamps require storage clocks that agree within clockBound"
+    : undefined;
+
+/** A wiped replica needs every other member to recover. Restoring from the archive is not modeled. */
+export const lostGroup: Exemption = ({ faults, world }) => {
+  const wiped = new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? fault.machine : [])));
+  for (const { members, views } of wiped.size < 2 ? [] : replicationGroups(world)) {
+    const empty = members.filter((member) => {
+      const role = views.find(({ address }) => address === member)?.state.role ?? "recovering";
+      return role === "recovering" && wiped.has(member.slice(member.indexOf("@") + 1));
+    });
+    if (empty.length > 1)
+      return `${empty.join(" and ")} lost their disks before any of them was rebuilt`;
+  }
+  return undefined;
+};
+
+/** The model keeps one copy of a stream shard, of a consumer's state and of the archive. */
+export const lostOnlyCopy: Exemption = ({ faults }) => {
+  const machine = faults
+    .map(destroyedBy)
+    .find((name) => name !== undefined && !name.startsWith("storage-"));
+  return machine && `${machine} lost its disk, which is not replicated`;
+};
+
+const backgroundWrites = [
+  "write-acknowledged",
+  "expired-item-removed",
+  "split-begun",
+  "log-replica-added",
+  "log-replica-removed",
+  "storage-replica-added",
+  "replica-removed",
+  "hand-over-begun",
+];
+
+/** TTL deletes, splits, repairs and a throttled GSI's backlog continue after the workload has ended. */
+export const stillWriting: Exemption = ({ lastMarked, world, settings }) => {
+  const { failover } = dynamodbTiming(settings);
+  const isWithin = (window: number) => (name: string) =>
+    world.now - (lastMarked.get(name) ?? Number.NEGATIVE_INFINITY) < window;
+  const isWriting =
+    backgroundWrites.some(isWithin(failover)) ||
+    isWithin(failover / 4 + readDuration(settings, "followInterval"))("scrub-begun") ||
+    world.playing(replica).some(isPurging);
+  return isWriting
+    ? "the system was still writing in the background when the run ended"
+    : undefined;
+};
+
+const isPurging = ({ state: { role, beating, log } }: ReplicaView): boolean =>
+  role === "leader" && beating && recordAt(log, log.last)?.order?.kind === "purge";
+
+export const shortTransactionRecovery: Exemption = ({ faults, settings, world, loadEnds }) =>
+  faults.length > 0 &&
+  world.now - loadEnds <
+    readDuration(settings, "stalledAfter") + 2 * readDuration(settings, "ledgerScan")
+    ? "the run ends before the ledger scan must have found every stalled transaction"
+    : undefined;
+
+export const limitedConsumers: Exemption = ({ world, settings }) => {
+  const specs = world
+    .playing(streamConsumer)
+    .filter(({ state }) => state.setup.replication === undefined)
+    .map(({ state }) => state.setup.spec);
+  const faulty = specs.find(({ poison, mistake }) => poison !== undefined || mistake !== undefined);
+  if (faulty !== undefined) return `the code of consumer ${faulty.name} has a bug`;
+  const isThrottled = specs.some(
+    ({ table }) =>
+      specs.filter((other) => other.table === table).length > Number(settings.streamReaders),
+  );
+  return isThrottled ? "a stream has more consumers than a shard serves" : undefined;
+};
+
+export const expiredRecords: Exemption = ({ world, settings }) =>
+  world.now >
+  Math.min(readDuration(settings, "streamRetention"), readDuration(settings, "tombstoneLife"))
+    ? "stream records or tombstones can expire during the run"
+    : undefined;
+
+/** `regions-converge` checks the outcome of these conflicts instead. */
+export const regionConflicts: Exemption = ({ world, faults, loadEnds, history }) => {
+  if (!world.playing(streamConsumer).some(({ state }) => state.setup.replication !== undefined))
+    return undefined;
+  if (maxClockDivergence(faults, loadEnds) > 0)
+    return "with clock skew between Regions, last writer wins can discard the later write";
+  return singly(history.operations).some(({ kind }) => kind === "update" || kind === "delete")
+    ? "an update or delete in one Region does not see writes that are still being replicated"
+    : undefined;
+};
+
+/** A repeated prepare can arrive after its cancel. Only a later request for that item releases it. */
+export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, settle }) => {
+  if (
+    !["coordinator-asks-again", "transaction-recovered", "transaction-taken-over"].some((name) =>
+      marks.has(name),
+    )
+  )
+    return undefined;
+  const duringFinalReads = (name: string): boolean =>
+    (lastMarked.get(name) ?? 0) >= loadEnds + settle;
+  if (duringFinalReads("transaction-stalled") && !duringFinalReads("late-prepare-released"))
+    return undefined;
+  const completed = new Set<number>();
+  const prepared: number[] = [];
+  for (const { state } of world.playing(replica)) {
+    for (const [, { value, extras }] of entriesOf(state.items)) {
+      prepared.push(...waitingParts(extras).map(({ stamp }) => stamp));
+      const entry = value !== undefined && isLedger(state.setup.table) ? entryOf(value) : undefined;
+      if (entry?.stage === "completed") completed.add(entry.stamp);
+    }
+  }
+  return prepared.length > 0 && prepared.every((timestamp) => completed.has(timestamp))
+    ? "a prepare that arrives after its transaction has ended stays until the item is requested again"
+    : undefined;
+};
+
+export const blockedFinalReads: Exemption = ({ history, settings }) => {
+  const failed =
+    settings.singleReadsPassPrepared === "off" ? classifyFinalReads(history).failed : [];
+  return failed.length > 0 && failed.every(({ error }) => error === "transaction-conflict")
+    ? "with singleReadsPassPrepared=off, the read that discovers a stalled transaction is rejected"
+    : undefined;
+};
+
+/** The Thomas write rule keeps a history serializable, but not in real-time order. */
+export const skippedWrites: Exemption = ({ settings, history }) =>
+  settings.olderTransactionsPass === "on" &&
+  history.operations.some(
+    ({ kind, outcome, parts = [] }) =>
+      kind === "transact-write" &&
+      outcome === "ok" &&
+      parts.some(({ version, position }) => version === 0 && position === undefined),
+  )
+    ? "olderTransactionsPass ordered a transaction before a write that was already committed"
+    : undefined;

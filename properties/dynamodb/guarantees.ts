@@ -1,0 +1,169 @@
+/** What DynamoDB guarantees, at which consistency level and under which faults. */
+
+import { archive } from "../../sim/systems/dynamodb/archive/archive.ts";
+import { storageNode } from "../../sim/systems/dynamodb/storage-node/storage-node.ts";
+import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import { isGlobal, type TableSpec } from "../../sim/systems/dynamodb/tables.ts";
+import type { Guarantee, RunConditions } from "../guarantee.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import { queriesAgree } from "../histories/queries-agree.ts";
+import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
+import { scansAreWhole } from "../histories/scans-are-whole.ts";
+import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import {
+  anyOf,
+  blockedFinalReads,
+  expiredRecords,
+  latePrepares,
+  limitedConsumers,
+  lostGroup,
+  lostOnlyCopy,
+  regionConflicts,
+  shortTransactionRecovery,
+  skippedWrites,
+  stillWriting,
+  unsafeLeases,
+  unsafeQuorum,
+  unsafeReadTimestamps,
+} from "./exemptions.ts";
+import { archiveIsWhole } from "./finals/archive-is-whole.ts";
+import { consumersAgreeWithTables } from "./finals/consumers-agree-with-tables.ts";
+import { expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
+import { groupsAreWhole } from "./finals/groups-are-whole.ts";
+import { groupsRecover } from "./finals/groups-recover.ts";
+import { indexesConverge } from "./finals/indexes-converge.ts";
+import { noItemIsPreparedForever } from "./finals/no-item-is-prepared-forever.ts";
+import { regionsConverge } from "./finals/regions-converge.ts";
+import { replicasConverge } from "./finals/replicas-converge.ts";
+import { routesConverge } from "./finals/routes-converge.ts";
+
+const isFleet = ({ world }: RunConditions): boolean => world.playing(storageNode).length > 0;
+
+const hasTable =
+  (matches: (table: TableSpec) => boolean) =>
+  ({ world }: RunConditions): boolean =>
+    world.playing(storageNode).some(({ state }) => [...state.setup.tables.values()].some(matches));
+
+const hasRequest =
+  (...kinds: readonly string[]) =>
+  ({ history }: RunConditions): boolean =>
+    history.operations.some(({ kind }) => kinds.includes(kind));
+
+const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
+
+const weakReads = anyOf(unsafeQuorum, unsafeLeases, (run) =>
+  hasGlobalTable(run) ? "a global table is only eventually consistent across Regions" : undefined,
+);
+const unsettled = anyOf(unsafeQuorum, lostGroup, stillWriting);
+
+const strongScope =
+  "any faults except disks that lie about flushes and clock error above clockBound; not on eventually consistent global tables";
+const healedScope =
+  "after faults have healed, unless a disk lied about flushes or a group lost two disks at once";
+
+export const dynamodbGuarantees: readonly Guarantee[] = [
+  {
+    kind: "linearizability",
+    property: linearizable,
+    scope: `writes and strongly consistent reads; ${strongScope}`,
+    exemption: anyOf(weakReads, skippedWrites),
+    covers: ["no-stale-reads"],
+  },
+  {
+    kind: "isolation",
+    property: transactionsSerializable,
+    scope: `transactions, writes and strongly consistent reads; ${strongScope}`,
+    isRelevant: hasRequest("transact-write", "transact-get"),
+    exemption: anyOf(weakReads, unsafeReadTimestamps),
+    covers: ["sums-are-constant"],
+  },
+  {
+    kind: "consistency",
+    property: queriesAgree,
+    scope: `strongly consistent queries; ${strongScope}`,
+    isRelevant: hasRequest("query"),
+    exemption: anyOf(weakReads, skippedWrites),
+  },
+  {
+    kind: "consistency",
+    property: scansAreWhole,
+    scope: `strongly consistent scans; ${strongScope}`,
+    isRelevant: hasRequest("scan"),
+    exemption: anyOf(weakReads, skippedWrites),
+  },
+  {
+    kind: "durability",
+    property: acknowledgedWritesSurvive,
+    scope:
+      "all writes; any faults except disks that lie about flushes and two lost disks in a group; on global tables, only puts without clock skew",
+    exemption: anyOf(unsafeQuorum, lostGroup, regionConflicts, skippedWrites, blockedFinalReads),
+  },
+  {
+    kind: "durability",
+    property: archiveIsWhole,
+    scope:
+      "archived logs; any faults except disks that lie about flushes and the loss of the archive",
+    isRelevant: ({ world }) => world.playing(archive).some(({ state }) => state.segments.size > 0),
+    exemption: anyOf(unsafeQuorum, lostOnlyCopy),
+  },
+  {
+    kind: "recovery",
+    property: recoversAfterHealing,
+    scope: healedScope,
+    exemption: anyOf(unsafeQuorum, lostGroup, blockedFinalReads),
+  },
+  { kind: "recovery", property: groupsRecover, scope: healedScope, exemption: unsettled },
+  {
+    kind: "recovery",
+    property: noItemIsPreparedForever,
+    scope: `write transactions; ${healedScope}`,
+    isRelevant: hasRequest("transact-write"),
+    exemption: anyOf(unsettled, shortTransactionRecovery, latePrepares),
+  },
+  { kind: "convergence", property: replicasConverge, scope: healedScope, exemption: unsettled },
+  {
+    kind: "convergence",
+    property: groupsAreWhole,
+    scope: healedScope,
+    isRelevant: isFleet,
+    exemption: unsettled,
+  },
+  {
+    kind: "convergence",
+    property: routesConverge,
+    scope: healedScope,
+    isRelevant: isFleet,
+    exemption: unsettled,
+  },
+  {
+    kind: "convergence",
+    property: indexesConverge,
+    scope: `GSIs; ${healedScope}`,
+    isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
+    exemption: unsettled,
+  },
+  {
+    kind: "convergence",
+    property: regionsConverge,
+    scope: `global tables; ${healedScope}`,
+    isRelevant: hasGlobalTable,
+    exemption: anyOf(unsettled, lostOnlyCopy, expiredRecords),
+  },
+  {
+    kind: "convergence",
+    property: consumersAgreeWithTables,
+    scope: `up to two correct consumers per stream; ${healedScope}`,
+    isRelevant: ({ world }) =>
+      world.playing(streamConsumer).some(({ state }) => state.setup.replication === undefined),
+    exemption: anyOf(unsettled, lostOnlyCopy, expiredRecords, limitedConsumers),
+    covers: ["consumers-caught-up"],
+  },
+  {
+    kind: "convergence",
+    property: expiredItemsAreGone,
+    scope: `tables with TTL; ${healedScope}`,
+    isRelevant: hasTable(({ expiry }) => expiry !== undefined),
+    exemption: anyOf(unsafeQuorum, lostGroup),
+  },
+];

@@ -1,0 +1,22 @@
+import { type Duration, us } from "../../sim/kernel/time.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
+import type { Config } from "../../sim/systems/dynamodb/config.ts";
+import type { SettingValues } from "../guarantee.ts";
+import type { Timing } from "../timing.ts";
+
+export const readDuration = (settings: SettingValues, name: keyof Config): Duration =>
+  parseDuration(settings[name] ?? "")!;
+
+export function dynamodbTiming(settings: SettingValues): Timing {
+  const lease = readDuration(settings, "leaderLease");
+  const failover = us(Math.max(lease, 2 * readDuration(settings, "detection")));
+  // Two clocks may err in opposite directions, so each gets less than half of the bound.
+  const clockStep = us(0.4 * readDuration(settings, "clockBound"));
+  return {
+    failover,
+    recovery: us(2.5 * failover + readDuration(settings, "balancerRest")),
+    rebuild: us(1.5 * failover + 2 * readDuration(settings, "recoveryRetry")),
+    clockStep,
+    clockDrift: Math.min(100_000, Math.floor((clockStep * 1_000_000) / Math.max(1, lease))),
+  };
+}

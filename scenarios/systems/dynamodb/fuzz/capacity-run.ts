@@ -1,0 +1,108 @@
+import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { poisson } from "../../../../sim/client/arrivals.ts";
+import { hotSpot, uniformKeys } from "../../../../sim/client/keys.ts";
+import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
+import { openLoop } from "../../../../sim/client/workload.ts";
+import { restart } from "../../../../sim/faults/restart.ts";
+import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
+import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
+import { drawNetwork } from "../../../fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
+import type { Tenant } from "../../../scenario.ts";
+import { fleet } from "../../dynamodb.ts";
+
+/** Capacity units per second. Items are large, so a few requests per second exceed this. */
+const provisioned = 200;
+
+/** An overloaded table. Token buckets count in seconds, so these runs are long, sparse and use the default timers. */
+export const drawCapacityRun: FuzzGenerator = (random) => {
+  const duration = seconds(pick(random, [10, 16]));
+  const settings = drawAdmissionSettings(random);
+  const rate = provisioned * pick(random, [0.25, 1.5]);
+  const policy = { least: provisioned / 2, most: provisioned * 2 };
+  const scaling = settings.admission === "gac" &&
+    oneIn(random, 5) && { scaling: { read: policy, write: policy } };
+  const capacity = oneIn(random, 5)
+    ? ({ mode: "on-demand", peakRead: provisioned, peakWrite: provisioned } as const)
+    : ({ mode: "provisioned", read: provisioned, write: provisioned, ...scaling } as const);
+  const restartAt = seconds(wholeFrom(random, 2, 5));
+  const writes = pick(random, [0.15, 0.15, 0.5, 1, 1]);
+  return {
+    system: fleet({
+      ...settings,
+      tables: [{ name: "orders", capacity, partitions: wholeFrom(random, 1, 2), sorted: true }],
+      changes: oneIn(random, 2) ? [{ table: "orders", at: ms(200), read: rate, write: rate }] : [],
+    }),
+    topology: {
+      zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 0 })),
+      ...drawNetwork(random),
+    },
+    // The second tenant claims capacity that the first one has been borrowing.
+    tenants: [
+      drawTenant(random, 0, writes, seconds(pick(random, [0, 0, 2]))),
+      drawTenant(random, 1, writes, seconds(wholeFrom(random, 3, 6))),
+    ],
+    faults: oneIn(random, 2)
+      ? ["a", "b", "c"].map((zone) => restart({ machine: `admission-${zone}`, from: restartAt }))
+      : [],
+    swarm: { intensity: 0.3 },
+    duration,
+    finalReads: seconds(3),
+  };
+};
+
+const drawAdmissionSettings = (random: RandomStream): Partial<Config> => ({
+  admission: pick(random, ["gac", "gac", "static", "adaptive"] as const),
+  partitionReadLimit: provisioned * pick(random, [0.5, 1.25, 5]),
+  partitionWriteLimit: provisioned * pick(random, [1.25, 5]),
+  burstSeconds: pick(random, [0, 0, 30]),
+  nodeBuckets: oneIn(random, 2),
+  nodeReadCapacity: provisioned,
+  nodeWriteCapacity: provisioned * 1.5,
+  tokenInterval: ms(500),
+  tokenExpiry: seconds(1),
+  tokenCredit: 2,
+  tokenFallback: pick(random, ["last-share", "refuse"] as const),
+  tableUpdate: ms(500),
+  healthReport: seconds(pick(random, [2, 60])),
+  nodeDead: seconds(300),
+  consumptionWindow: 1,
+  adaptiveInterval: seconds(1),
+  adaptiveDecay: pick(random, [0.5, 0.9]),
+  onDemandDoubling: seconds(3),
+  onDemandPeakWindow: 1,
+  scalingPeriod: seconds(1),
+  alarmDelay: ms(200),
+  splitThreshold: 0.5,
+  splitAfter: seconds(pick(random, [1, 120])),
+  splitWatch: ms(500),
+  splitAtLeast: ms(500),
+  splitAtMost: seconds(1),
+  routeRefresh: "on-miss",
+});
+
+const drawTenant = (
+  random: RandomStream,
+  index: number,
+  writes: number,
+  from: Duration,
+): Tenant => ({
+  name: `tenant${index}`,
+  zones: { a: 1, b: 1 },
+  from,
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 14 }),
+    writes,
+    reads: { strong: 0.8 },
+    keys: hotSpot({
+      share: pick(random, [0.3, 1]),
+      of: [`key-${index}`],
+      others: uniformKeys({ keys: 4 }),
+    }),
+    sort: drawnSorts({ of: 4 }),
+    valueBytes: pick(random, [25_000, 60_000]),
+    table: "orders",
+    retries: false,
+  }),
+});

@@ -1,0 +1,114 @@
+import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { clockJump } from "../../../../sim/faults/clock-jump.ts";
+import { cut } from "../../../../sim/faults/cut.ts";
+import { lognormal } from "../../../../sim/kernel/distribution.ts";
+import { ms, seconds } from "../../../../sim/kernel/time.ts";
+import { overRegions } from "../../../../sim/systems/dynamodb/hardware.ts";
+import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
+import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
+import { fleet } from "../../dynamodb.ts";
+import {
+  combineFeatures,
+  drawGlobalIndex,
+  drawSplits,
+  drawStream,
+  drawTimeToLive,
+  drawTransactions,
+} from "./features.ts";
+import { drawDegradation, drawInterruptions } from "./planned-faults.ts";
+import { drawRequests } from "./requests.ts";
+import { drawClientSettings, drawFleetSettings } from "./settings.ts";
+
+const base: TableSpec = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 };
+
+/** Scaled down like the timers. */
+const regionDelay = lognormal({ median: ms(4), p99: ms(9) });
+
+/** An eventually consistent global table whose two Regions write the same items. */
+export const drawGlobalTableRun: FuzzGenerator = (random) => {
+  const duration = seconds(1.2);
+  const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };
+  const [partitionKeys, sortKeys] = pick(random, [
+    [4, 1],
+    [20, 1],
+    [3, 3],
+  ] as const);
+  const { table, options } = combineFeatures(
+    { ...base, regions: ["us", "eu"], sorted: sortKeys > 1 },
+    [
+      drawStream(random),
+      ...[
+        drawGlobalIndex(random, duration),
+        drawTimeToLive(random),
+        drawTransactions(random),
+        drawSplits(random, partitionKeys * sortKeys),
+      ].filter(() => oneIn(random, 4)),
+    ],
+  );
+  const requests = {
+    count: 35,
+    duration,
+    partitionKeys,
+    sortKeys,
+    transactions: options.transactions !== undefined,
+  };
+  const partition = cut({
+    groups: [regions.us, regions.eu],
+    from: ms(wholeFrom(random, 100, 900)),
+    until: duration,
+  });
+  // All clocks of one Region jump forward together, before any lease can be in doubt.
+  const skew = regions.eu.map((zone) =>
+    clockJump({ machine: `storage-${zone}-1`, by: ms(300), from: ms(1) }),
+  );
+  return {
+    system: fleet({ ...drawFleetSettings(random), ...options, tables: [table] }),
+    topology: overRegions(regions, () => regionDelay),
+    tenants: Object.keys(regions).map((name) => ({
+      name,
+      zones: { [`${name}-a`]: 1, [`${name}-b`]: 1 },
+      workload: drawRequests(random, { ...requests, table: { ...table, name: `${name}:orders` } }),
+    })),
+    client: drawClientSettings(random),
+    faults: [
+      ...(oneIn(random, 2) ? [partition] : []),
+      ...(oneIn(random, 3) ? skew : []),
+      ...drawInterruptions(
+        random,
+        ["replicator-orders-us-eu", "replicator-orders-eu-us"],
+        duration,
+      ),
+    ],
+    duration,
+  };
+};
+
+/** A table with multi-Region strong consistency, with or without a witness. */
+export const drawStrongTableRun: FuzzGenerator = (random) => {
+  const duration = seconds(2);
+  const { zones, ...network } = overRegions(
+    { us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] },
+    () => regionDelay,
+  );
+  const partitionKeys = pick(random, [2, 5]);
+  const strong = {
+    reads: oneIn(random, 5) ? "leader" : "replica",
+    ...(oneIn(random, 3) && { witness: "ap" }),
+  } as const;
+  const { table, options } = combineFeatures(
+    { ...base, strong },
+    oneIn(random, 4) ? [drawSplits(random, partitionKeys)] : [],
+  );
+  return {
+    system: fleet({ ...drawFleetSettings(random), ...options, tables: [table] }),
+    topology: { zones: zones.map((zone) => ({ ...zone, clients: 1 })), ...network },
+    workload: drawRequests(random, { count: 160, duration, table, partitionKeys, sortKeys: 1 }),
+    client: drawClientSettings(random),
+    faults: drawDegradation(
+      random,
+      zones.map(({ name }) => `storage-${name}-1`),
+      duration,
+    ),
+    duration,
+  };
+};

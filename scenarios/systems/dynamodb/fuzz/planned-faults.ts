@@ -1,0 +1,93 @@
+/** Faults and operator actions that need knowledge of DynamoDB's roles. The shared generator adds the rest. */
+
+import { oneIn, pick, shuffled, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { clockOffset } from "../../../../sim/faults/clock-offset.ts";
+import { crash } from "../../../../sim/faults/crash.ts";
+import { duplication } from "../../../../sim/faults/duplication.ts";
+import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
+import { pause } from "../../../../sim/faults/pause.ts";
+import { reordering } from "../../../../sim/faults/reordering.ts";
+import { restart } from "../../../../sim/faults/restart.ts";
+import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
+import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
+import { slowLink } from "../../../../sim/faults/slow-link.ts";
+import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import { type Duration, ms, us } from "../../../../sim/kernel/time.ts";
+
+/** Widens the windows between logging, flushing and committing for the whole run. */
+export function drawDegradation(
+  random: RandomStream,
+  storage: readonly string[],
+  until: Duration,
+): readonly FaultSpec[] {
+  const whole = { from: ms(1), until };
+  return [
+    storage.map((machine) => slowDisk({ machine, factor: pick(random, [10, 40, 100]), ...whole })),
+    [
+      duplication({ share: 0.15, ...whole }),
+      reordering({ share: 0.2, delay: ms(pick(random, [10, 60])), ...whole }),
+    ],
+    [packetLoss({ share: 0.15, between: [storage.slice(0, 1), storage.slice(1)], ...whole })],
+  ].flatMap((faults): readonly FaultSpec[] => (oneIn(random, 5) ? faults : []));
+}
+
+/** A rolling deployment: each node hands over its leaderships and then restarts. */
+export function drawDeployment(
+  random: RandomStream,
+  storage: readonly string[],
+  duration: Duration,
+): {
+  readonly updates: readonly { readonly node: string; readonly at: Duration }[];
+  readonly restarts: readonly FaultSpec[];
+} {
+  // A node whose restart overtakes its drain never leads again, so one node of each group is spared.
+  const nodes = oneIn(random, 3) ? shuffled(random, storage).slice(0, 2) : [];
+  const updates = [...nodes, ...nodes].map((node) => ({
+    node,
+    at: ms(wholeFrom(random, 50, duration / 1_000 - 300)),
+  }));
+  const restarts = updates.map(({ node, at }) =>
+    restart({ machine: node, from: us(at + ms(wholeFrom(random, 5, 200))) }),
+  );
+  return { updates, restarts };
+}
+
+/** Brief outages of machines other than storage nodes, which random faults rarely pick. */
+export function drawInterruptions(
+  random: RandomStream,
+  machines: readonly string[],
+  duration: Duration,
+): readonly FaultSpec[] {
+  const count = machines.length === 0 ? 0 : pick(random, [0, 2, 6]);
+  return Array.from({ length: count }, (_, turn) => {
+    const slot = Math.floor(duration / 1_000 / count);
+    const from = turn * slot + wholeFrom(random, 1, Math.floor(slot / 2));
+    const until = from + wholeFrom(random, 1, Math.floor(slot / 2));
+    return pick(random, [crash, crash, pause])({
+      machine: pick(random, machines),
+      from: ms(from),
+      until: ms(until),
+    });
+  });
+}
+
+/** Makes transactions arrive out of timestamp order. Safety does not depend on a coordinator's clock. */
+export function drawCoordinatorLag(
+  random: RandomStream,
+  coordinators: readonly string[],
+  storage: readonly string[],
+  until: Duration,
+): readonly FaultSpec[] {
+  const whole = { from: ms(1), until };
+  return coordinators.flatMap((machine) =>
+    [
+      clockOffset({ machine, by: ms(pick(random, [-200, -20, -5, 10])), ...whole }),
+      slowLink({
+        delay: ms(15),
+        jitter: ms(14),
+        between: [[machine], oneIn(random, 2) ? storage : [pick(random, storage)]],
+        ...whole,
+      }),
+    ].filter(() => oneIn(random, 3)),
+  );
+}

@@ -1,0 +1,107 @@
+import { collectionsWithinLimit } from "../../../../properties/dynamodb/finals/collections-within-limit.ts";
+import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
+import { seconds } from "../../../../sim/kernel/time.ts";
+import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
+import { drawNetwork } from "../../../fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
+import { holds } from "../../../scenario.ts";
+import { fleet } from "../../dynamodb.ts";
+import {
+  combineFeatures,
+  drawConsumedStream,
+  drawGlobalIndex,
+  drawLocalIndex,
+  drawRebalancing,
+  drawSplits,
+  drawTimeToLive,
+  drawTransactions,
+} from "./features.ts";
+import {
+  drawCoordinatorLag,
+  drawDegradation,
+  drawDeployment,
+  drawInterruptions,
+} from "./planned-faults.ts";
+import { drawRequests } from "./requests.ts";
+import { drawClientSettings, drawFleetSettings } from "./settings.ts";
+
+/** One table on three to five storage nodes, with a random subset of features. */
+export const drawTableRun: FuzzGenerator = (random) => {
+  const duration = seconds(pick(random, [1.2, 2]));
+  const spares = pick(random, [0, 1, 2]);
+  const zones = ["a", "b", "c"].map((name, index) => ({
+    name,
+    machines: index < spares ? 2 : 1,
+    clients: 1,
+  }));
+  const storage = zones.flatMap(({ name, machines }) =>
+    Array.from({ length: machines }, (_, index) => nodeName(name, index)),
+  );
+  const [partitionKeys, sortKeys] = pick(random, [
+    [4, 1],
+    [8, 1],
+    [30, 1],
+    [1, 6],
+    [3, 3],
+    [2, 16],
+  ] as const);
+  const { table, options } = combineFeatures(
+    {
+      name: "orders",
+      capacity: { mode: "on-demand" },
+      partitions: wholeFrom(random, 1, 3),
+      sorted: sortKeys > 1,
+    },
+    [
+      ...[
+        drawGlobalIndex(random, duration),
+        drawLocalIndex(random),
+        drawConsumedStream(random),
+        drawTimeToLive(random),
+        drawRebalancing(random),
+      ].filter(() => oneIn(random, 3)),
+      ...[drawTransactions(random), drawSplits(random, partitionKeys * sortKeys)].filter(() =>
+        oneIn(random, 2),
+      ),
+    ],
+  );
+  const transactions = options.transactions !== undefined;
+  const coordinators = transactions ? zones.map(({ name }) => `coordinator-${name}-1`) : [];
+  const streams =
+    options.consumers?.flatMap(({ name }) => [name, `streams-${pick(random, zones).name}`]) ?? [];
+  const { updates, restarts } = drawDeployment(random, storage, duration);
+  return {
+    system: fleet({
+      ...drawFleetSettings(random),
+      ...options,
+      tables: [table],
+      updates,
+      coldRouters: oneIn(random, 4),
+    }),
+    topology: { zones, ...drawNetwork(random) },
+    workload: drawRequests(random, {
+      count: pick(random, [50, 110]),
+      duration,
+      table,
+      partitionKeys,
+      sortKeys,
+      transactions,
+    }),
+    client: drawClientSettings(random),
+    faults: [
+      ...restarts,
+      ...drawDegradation(random, storage, duration),
+      ...drawInterruptions(random, [...coordinators, ...streams], duration),
+      ...drawCoordinatorLag(random, coordinators, storage, duration),
+    ],
+    // Races between requests need a system that is up for most of the run.
+    swarm: { intensity: pick(random, [0.3, 1]) },
+    duration,
+    // The published prices assume that a read transaction takes two rounds and a query reads one partition.
+    expect: [
+      collectionsWithinLimit,
+      ...(options.readsInOneRound || options.splitSize ? [] : [unitsAgree]),
+    ].map(holds),
+  };
+};

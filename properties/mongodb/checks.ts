@@ -1,3 +1,5 @@
+import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
+import { mongodbMigrationsUseCommittedData } from "./invariants/mongodb-migrations-use-committed-data.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
 import { recordMongodb } from "./figures.ts";
@@ -27,7 +29,7 @@ export const mongodbChecks: SystemChecks = {
     mongodbDocumentsMatchOplog,
     mongodbResponsesMatchOplog,
     mongodbSessionsAreCausal,
-  ],
+  mongodbMigrationsUseCommittedData,mongodbTransactionsExpire,],
   guarantees: mongodbGuarantees,
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],

@@ -1,3 +1,4 @@
+import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
@@ -26,7 +27,7 @@ export const relationalChecks: SystemChecks = {
     relationalStandbysReportTruthfully,
     relationalResponsesMatchLog,
     relationalLockWaitsEnd,
-  ],
+  relationalLeaderLockIsHonored,],
   guarantees: relationalGuarantees,
   timing: relationalTiming,
   recorders: () => [recordRelational()],

@@ -140,12 +140,12 @@ function withVersions(
 ): readonly PartDone[] | undefined {
   if (told === undefined) return undefined;
   let put = 0;
-  return parts.map(({ kind, result: value, version }) => {
-    if (kind !== "put") return { value, version };
-    put += 1;
-    return { value, version: told[put - 1]?.version };
-  });
-}
+  const written = new Map<string, number | undefined>();
+return parts.map(({ kind, key, result: value, version }) => {
+if (kind === "put") written.set(key, told[put++]?.version);
+// A read of the transaction's own write has that write's version.
+return { value, version: written.has(key) ? written.get(key) : version };
+}); }
 
 /** A put writes so much more than the transaction has read of the item; undefined: there was none. */
 function partOf(

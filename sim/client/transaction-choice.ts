@@ -20,6 +20,8 @@ export interface TransactionChoice {
   readonly isolation?: Consistency;
   /** Whether such a transaction locks what it reads, as SELECT ... FOR UPDATE does. Default: no. */
   readonly locks?: true;
+/** Whether such a transaction reads its items again after its writes. Default: no. */
+readonly rereads?: true;
   /**
    * Errors of a write that such a transaction takes no notice of: it goes on, and commits what it has. Default:
    * none.

@@ -215,9 +215,8 @@ function upsertAll(
 }
 
 function interactive(
-  { isolation, think, locks, goesOnAfter }: TransactionChoice = single,
-  steps: InteractiveCall["steps"],
-): InteractiveCall {
+  { isolation, think, locks, goesOnAfter, rereads }: TransactionChoice = single, body: InteractiveCall["steps"], ): InteractiveCall {
+const steps = rereads ? [...body, ...body.filter(({ kind }) => kind === "get")] : body;
   return {
     kind: "transaction",
     key: "",

@@ -19,14 +19,18 @@ export const mongodbVotesAreBinding: Invariant = {
     const stored = new Map<Address, Map<number, Address>>();
     /** By voter: the newest term in which it has voted since its disk was last empty. */
     const lastVote = new Map<Address, number>();
-    const elected = new Map<Address, number>();
+    const empty = new Set<Address>();
+const elected = new Map<Address, number>();
     return countingWatcher((step, count) => {
       const move = step.by(member)!;
       const { address, state } = move.who;
       const { term, setup } = state;
-      if (move.event === undefined && move.who.disk.length === 0) lastVote.delete(address);
-      for (const record of nowOnDisk(move)) {
-        if (record.kind !== "voted") continue;
+      
+      if (move.event === undefined && move.who.starts > 1 && move.who.disk.length === 0) { empty.add(address); lastVote.delete(address); }
+for (const record of nowOnDisk(move)) {
+        if (record.kind === "checkpoint") empty.delete(address);
+if (record.kind !== "voted") continue;
+if (empty.has(address)) return `${address} voted after losing its disk, before its initial sync`;
         count();
         const votes = stored.get(address) ?? new Map<number, Address>();
         const earlier = votes.get(record.term) ?? record.for;

@@ -1,0 +1,47 @@
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import { mapName } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { trackOplogs } from "../oplog-tree.ts";
+
+/** Clients would see a violation only if a failover followed within milliseconds. */
+export const mongodbMigrationsUseCommittedData: Invariant = {
+  kind: "invariant",
+  name: "mongodb-migrations-use-committed-data",
+  statement:
+    "Config servers publish only majority-committed routing tables, and a recipient shard confirms only majority-committed documents.",
+  source: "MongoDB's manual, config servers, and range migration procedure",
+  watches: [member],
+  concerns: (first) => first.by(member)!.who.state.setup.cluster !== undefined,
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    /** By member, migration and batch: the end of the oplog after the batch first arrived. */
+    const arrivals = new Map<string, number>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(member)!;
+      const { address, state } = who;
+      const tree = updateTree(who);
+      if (event?.kind === "message" && event.message.kind === "move-part") {
+        const batch = `${address} ${event.message.id} ${event.message.part}`;
+        if (!arrivals.has(batch)) arrivals.set(batch, state.last);
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send") continue;
+        const { message } = effect;
+        if (message.kind === "part-kept") {
+          count();
+          if (arrivals.get(`${address} ${message.id} ${message.part}`)! <= state.committed) continue;
+          return `${address} confirmed batch ${message.part} of migration ${message.id} before a majority had it`;
+        }
+        if (message.kind !== "cluster-map") continue;
+        count();
+        const committed = tree.read(mapName, state.committed)?.change.value;
+        if (committed === undefined || JSON.parse(String(committed)).version < message.map.version) {
+          return `${address} published version ${message.map.version} of the routing table before a majority had it`;
+        }
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,47 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+
+/** Checks both sides of the lock on their own clocks, so clock faults cannot break it. */
+export const relationalLeaderLockIsHonored: Invariant = {
+  kind: "invariant",
+  name: "relational-leader-lock-is-honored",
+  statement:
+    "A server that has renewed the leader lock renews it for no other server until it expires, even after a restart. A primary relies only on renewals by a majority.",
+  source: "Patroni, how it works; Gray and Cheriton 1989 (leases)",
+  watches: [server],
+  onOccasion: true,
+  watch() {
+    /** By server: for which primary it last renewed the lock, and when that request arrived. */
+    const granted = new Map<Address, { readonly holder: Address; at: number }>();
+    /** By timeline and server: when the primary sent the newest request that the server granted. */
+    const renewals = new Map<number, Map<Address, number>>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(server)!;
+      const { address, state, clock } = who;
+      const { servers, config } = state.setup;
+      const previous = granted.get(address);
+      if (previous !== undefined) {
+        previous.at = Math.min(previous.at, clock);
+        if (clock >= previous.at + config.lockLasts) granted.delete(address);
+        else if (state.lock.until < previous.at + config.lockLasts || (state.lock.holder ?? previous.holder) !== previous.holder) {
+          return `${address} released the leader lock of ${previous.holder} before it expired`;
+        }
+      }
+      if (event?.kind !== "message") return undefined;
+      const { from, message } = event;
+      const isGranted = effects.some((each) => each.kind === "send" && each.message.kind === "renewed" && each.message.sentAt !== undefined);
+      if (isGranted) granted.set(address, { holder: from, at: clock });
+      if (message.kind !== "renewed" || state.leading === undefined) return undefined;
+      const times = renewals.get(state.timeline) ?? new Map<Address, number>();
+      renewals.set(state.timeline, times);
+      if (message.sentAt !== undefined && message.timeline === state.timeline) times.set(from, Math.max(message.sentAt, times.get(from) ?? 0));
+      const { lockedUntil, isOpen } = state.leading;
+      if (!isOpen || !config.fencing) return undefined;
+      count();
+      const supporters = 1 + [...times.values()].filter((at) => at + config.lockLasts > lockedUntil).length;
+      return 2 * supporters > servers.length ? undefined : `${address} relies on its leader lock for longer than a majority has granted it`;
+    });
+  },
+};

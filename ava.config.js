@@ -12,5 +12,6 @@ export default {
   concurrency: availableParallelism(),
   extensions: { js: true, ts: "commonjs" },
   require: ["./scripts/ava-setup.js"],
+  environmentVariables: { AWS_EC2_METADATA_DISABLED: "true" },
   timeout: "15m",
 };

@@ -18,7 +18,7 @@ test("a bug is caught, in its reproduction scenario and under random faults, and
   t.true(row.shrunk.operations <= 3 && row.shrunk.faults === 0 && row.shrunk.length < 1_000_000);
 });
 
-test("what a search does not find in its seeds is unknown, and shown as such [long]", async (t) => {
+test("what a search does not find in its seeds is unknown, and shown as such", async (t) => {
   const { code, out } = await desk(t).type(
     ...["bugs", "--bug", "ballot-forgotten-in-a-crash", "--seeds", "1", "--no-swarm"],
   );

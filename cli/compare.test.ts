@@ -114,7 +114,7 @@ test("a page, the same figures and how to see them again are left in a folder", 
   );
 });
 
-test("several seeds give means with intervals, and differences seed by seed [long]", async (t) => {
+test("several seeds give means with intervals, and differences seed by seed", async (t) => {
   const { out } = await desk(t)
     .with({ scenarios: real })
     .type("compare", "leader-crash", "--systems", "dynamodb,dynamo", "--seeds", "1..3", "--json");
@@ -125,4 +125,24 @@ test("several seeds give means with intervals, and differences seed by seed [lon
   t.true(longestOutage.low <= longestOutage.mean && longestOutage.mean <= longestOutage.high);
   t.true(differences.longestOutage.high < 0);
   t.false("differences" in systems.dynamodb);
+});
+
+test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
+  const { code, out, err } = await desk(t)
+    .with({ scenarios: real })
+    .type(
+      "compare",
+      "--pacelc",
+      "--systems",
+      "dynamodb:strong,dynamo:R1W1",
+      "--seed",
+      "7",
+      "--json",
+    );
+  t.is(code, 0, err);
+  const { "dynamodb:strong": dynamodb, "dynamo:R1W1": dynamo } = JSON.parse(out).systems;
+  t.regex(dynamodb.givesUpInCut, /availability/);
+  t.is(dynamodb.inCut.divergentKeys, 0);
+  t.regex(dynamo.givesUpInCut, /consistency/);
+  t.true(dynamo.inCut.writeAvailabilityMinority > dynamodb.inCut.writeAvailabilityMinority);
 });

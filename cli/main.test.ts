@@ -25,7 +25,7 @@ const quorate = (directory: string, ...words: readonly string[]): Promise<Ended>
 
 const emptyFolder = (): string => mkdtempSync(join(tmpdir(), "quorate-main-"));
 
-test("another process gives the same fingerprint, and writes where it runs [long]", async (t) => {
+test("another process gives the same fingerprint, and writes where it runs", async (t) => {
   const directory = emptyFolder();
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const words = ["run", "leader-crash", "--seed", "7", "--json"];

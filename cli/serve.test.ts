@@ -150,7 +150,7 @@ test("--keep loads a user's copy of a table and leaves the copy in place", async
   }
 });
 
-test("a script moves the clock at its time, or says which step is wrong [long]", async (t) => {
+test("a script moves the clock at its time, or says which step is wrong", async (t) => {
   const { directory, type } = desk(t);
   const write = (steps: unknown): void =>
     writeFileSync(join(directory, "script.json"), JSON.stringify(steps));

@@ -79,3 +79,16 @@ test("a search that goes by all runs cannot be done in shards", async (t) => {
   t.is(code, 254);
   t.is(err, "quorate: --guided goes by what all runs before came to: expected no --shard\n");
 });
+
+test("--coverage lists the coverage points that no run reached", async (t) => {
+  const { out } = await desk(t).type(
+    "sweep",
+    "all-well",
+    "--seeds",
+    "1..2",
+    "--jobs",
+    "1",
+    "--coverage",
+  );
+  t.regex(out, /\nreached +\d+ features.*\nnever .*stepped-down/s);
+});

@@ -94,7 +94,7 @@ test("a control run need break on some seed only, and is told of when it does on
   t.is((await type("sweep", "two-cases", ...words)).code, 0);
 });
 
-test("a sweep that stops at a failure has all before it and none behind, on any number of jobs [long]", async (t) => {
+test("a sweep that stops at a failure has all before it and none behind, on any number of jobs", async (t) => {
   const { type, directory } = desk(t);
   const words = [
     "sweep",

@@ -15,7 +15,14 @@ const developmentFiles = [
 ];
 
 /** These cannot run with Node alone. The long tier tests them. */
-const needOtherPrograms = new Set(["cli/site/playground-worker.ts"]);
+const needOtherPrograms = new Set([
+  "cli/site/playground-worker.ts",
+  "cli/sweeping/redis/bench.ts",
+  "cli/sweeping/redis/exchange.ts",
+  "cli/sweeping/redis/hand-out.ts",
+  "cli/sweeping/redis/open-sweeps.ts",
+  "cli/sweeping/redis/work.ts",
+]);
 
 const coverage = new URL("coverage/", root);
 rmSync(coverage, { recursive: true, force: true });

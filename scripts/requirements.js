@@ -1,7 +1,7 @@
 /** The programs and data that a test can require with `[needs NAME]` in its title. */
 
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "./paths.js";
@@ -11,7 +11,7 @@ const findPrograms = (...names) =>
   (process.env.PATH ?? "")
     .split(delimiter)
     .flatMap((folder) => names.map((name) => join(folder, name)))
-    .filter((path) => existsSync(path));
+    .filter((path) => existsSync(path) && statSync(path).isFile());
 
 export const findChromium = () => findPrograms("chromium", "chromium-browser", "google-chrome")[0];
 

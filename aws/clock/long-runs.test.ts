@@ -86,7 +86,7 @@ test("a run of 20,000 calls keeps no more than one of 5,000 [long]", async (t) =
   t.true(weights[3]! < 1.5 * weights[0]!, `${weights}`);
 });
 
-test("old records of a stream take little memory, and are read as before, after a crash as well [long]", async (t) => {
+test("old records of a stream take little memory, and are read as before, after a crash as well", async (t) => {
   const writes = 4_500;
   const tables = [
     { ...table, StreamSpecification: { StreamEnabled: true, StreamViewType: "NEW_IMAGE" } },

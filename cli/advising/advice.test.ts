@@ -7,7 +7,7 @@ const scenarios = new URL("../../scenarios/", import.meta.url);
 
 const load = ["--seed", "1", "--wcu", "5", "--rate", "30/s", "--writes", "1", "--length", "6s"];
 
-test("each cure was tried on the same load, and its line runs it again [long]", async (t) => {
+test("each cure was tried on the same load, and its line runs it again", async (t) => {
   const { type } = desk(t).with({ scenarios });
   const { code, out } = await type("advise", ...load, "--json");
   t.is(code, 0);

@@ -271,3 +271,15 @@ test("callers who still write when a run ends do not make its replicas differ [l
   const { code, out } = await type("run", "my-table", "--seed", "1", ...load, "--quiet");
   t.is(code, 0, out);
 });
+
+test("auto scaling raises a throttled table to its maximum capacity", async (t) => {
+  const workload = "--wcu 1..2 --rate 10/s:15s --writes 1".split(" ");
+  const settings = ["scalingPeriod", "alarmDelay", "tableUpdate"].flatMap((name) => [
+    "--set",
+    `${name}=1s`,
+  ]);
+  const { out } = await desk(t)
+    .with({ scenarios })
+    .type("run", "my-table", "--seed", "1", ...workload, ...settings, "--json", "--no-report");
+  t.is(JSON.parse(out).cases[0].measures.writeUnitsBought.value, 2);
+});

@@ -16,7 +16,7 @@ async function begun(t: ExecutionContext, file: string) {
 }
 
 for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
-  test(`a new scenario in ${file} runs, with a report [long]`, async (t) => {
+  test(`a new scenario in ${file} runs, with a report`, async (t) => {
     const { directory, type, path } = await begun(t, file);
     const { code, out, err } = await type("run", path, "--seed", "1", "--out", "here");
     t.is(code, 0, err + out);

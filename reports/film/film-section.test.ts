@@ -6,6 +6,7 @@ import leaderZoneOutage from "../../scenarios/leader-zone-outage.ts";
 import { runScenario } from "../../scenarios/run.ts";
 import type { Scenario } from "../../scenarios/scenario.ts";
 import { escapeMarkup } from "../escape.ts";
+import { filmFile } from "./film-file.ts";
 import { filmSection } from "./film-section.ts";
 import { filmTimes } from "./film-times.ts";
 
@@ -127,4 +128,11 @@ test("a write is followed to its index, by way of everybody who takes it there [
         : messages[index - 1]!.to,
     );
   }
+});
+
+test("a standalone animation is an SVG file that names every step and has no script", (t) => {
+  const svg = filmFile(crash);
+  t.true(svg.startsWith("<svg xmlns="));
+  t.false(svg.includes("<script"));
+  for (const { name } of crash.steps) t.true(svg.includes(`${name}</text>`), name);
 });

@@ -34,7 +34,8 @@ for (const system of systems) {
 
   if (system === "dynamodb") continue;
 
-  test(`every bug of ${system} is caught within 20 seeds, and nothing breaks without it [long]`, async (t) => {
+  const tag = ["cassandra", "mongodb", "relational"].includes(system) ? " [long]" : "";
+  test(`every bug of ${system} is caught within 20 seeds, and nothing breaks without it${tag}`, async (t) => {
     const [canary, ...others] = await catalogueOf(system);
     for (const bug of [canary, ...others]) {
       const caughtBy = bug.caughtBy.name;

@@ -14,3 +14,10 @@ test("a guided search finds what random faults of the same seeds do not show [lo
   t.false(findsIn(seedBySeed(scenario, bug.caughtBy.name)));
   t.true(findsIn(guidedByCoverage(scenario, bug.caughtBy.name)));
 });
+
+test("a guided search catches the canary bug, and nothing without it", (t) => {
+  const bug = bugsOfAGroup[0]!;
+  const scenario = bug.underRandomFaults!();
+  t.true(findsIn(guidedByCoverage(withBug(bug, scenario), bug.caughtBy.name)));
+  t.deepEqual(guidedByCoverage(scenario, bug.caughtBy.name)(1).broken, []);
+});

@@ -21,3 +21,16 @@ for (const table of tables) {
 test("no table has two rows of one name", (t) => {
   for (const { rows } of tables) t.is(new Set(rows.map(({ row }) => row)).size, rows.length);
 });
+
+const allRows = tables.flatMap(rowsOf);
+for (const model of new Set(allRows.map((row) => row.model))) {
+  test(`${model}: a small sample does not contradict the model's first published value`, (t) => {
+    const row = allRows.find((each) => each.model === model)!;
+    const [result] = validate({
+      seed: 1,
+      rows: [{ ...row, samples: Math.ceil(row.samples / fewer) }],
+    });
+    t.true(Number.isFinite(result!.measured?.value));
+    t.not(result!.verdict, "broken");
+  });
+}

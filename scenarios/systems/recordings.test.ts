@@ -1,0 +1,32 @@
+import test from "ava";
+import { desk } from "../../cli/commands.test-helper.ts";
+import { runScenario } from "../run.ts";
+import type { Scenario } from "../scenario.ts";
+
+const scenarios = new URL("../", import.meta.url);
+
+for (const [system, name, message, status] of [
+  ["cassandra", "two-writes-at-one-instant", /ask \w+ /, "serving"],
+  ["mongodb", "a-new-primary-for-mongodb", /batch \d+\.\d+/, "secondary"],
+  ["relational", "a-report-on-a-standby", /received \d+, on disk \d+/, "standby"],
+  ["dns-2025", "dns-outage-of-2025", /newest plan \d+/, "no address"],
+  ["metadata-2015", "metadata-storm-of-2015", /for server \d+/, "serving"],
+] as const) {
+  test(`a trace of ${system} describes its messages`, async (t) => {
+    const { out } = await desk(t)
+      .with({ scenarios })
+      .type("trace", name, "--seed", "1", "--until", "10s");
+    t.true(message.test(out), out.slice(0, 1_000));
+    t.false(/undefined|\[object Object\]/.test(out));
+  });
+
+  test(`a recording of ${system} has the status of its nodes`, async (t) => {
+    const scenario: Scenario = (await import(`../${name}.ts`)).default;
+    const { recording } = runScenario(
+      { ...scenario, cases: scenario.cases.slice(0, 1) },
+      { seed: 1, changes: {}, mode: "fast", record: true },
+    );
+    const statuses = new Set(recording.cases[0]!.postures.map(({ as }) => as));
+    t.true(statuses.has(status), [...statuses].join(", "));
+  });
+}

@@ -60,7 +60,7 @@ export function openJournal(path: string, head: string): Journal {
 /** Whether a file is some sweep's journal, be it the first bytes of one. */
 export function isJournal(path: string): boolean {
   const beginning = '{"tool":"quorate","is":"journal"';
-  const content = textOf(path).slice(0, beginning.length);
+  const content = readLines(path).slice(0, 2).join("\n").slice(0, beginning.length);
   return beginning.startsWith(content);
 }
 

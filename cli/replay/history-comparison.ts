@@ -34,8 +34,9 @@ export const compareHistories = (path: string, pairs: readonly CasePair[]): File
       const field = comparedFields.find((name) => !isPreserved(old[name], now?.[name]));
       if (field !== undefined) return describeDifference(old, now, field);
     }
-    const extra = rerun.next().value;
-    return extra ? describeDifference(undefined, extra, "time") : { status: "same", remarks: [] };
+    // The file may be truncated. If the rerun really is longer, its event count shows that.
+    if (!rerun.next().done) return { status: "unavailable", reason: "history.jsonl ends early" };
+    return { status: "same", remarks: [] };
   });
 
 function* readEntries(path: string): Generator<HistoryEntry> {
@@ -71,7 +72,7 @@ function isPreserved(old: unknown, now: unknown): boolean {
 }
 
 function describeDifference(
-  old: HistoryEntry | undefined,
+  old: HistoryEntry,
   now: HistoryEntry | undefined,
   field: string,
 ): FileComparison {
@@ -79,7 +80,7 @@ function describeDifference(
     entry === undefined
       ? "the end of the history"
       : `r${entry.request} ${entry.type} ${entry.f} ${entry.key}, ${field} ${JSON.stringify(entry[field] ?? null)}`;
-  const { case: name, time } = (old ?? now)!;
+  const { case: name, time } = old;
   const place = { case: String(name), event: undefined, time: Number(time) };
   return {
     status: "different",

@@ -106,6 +106,10 @@ test("a damaged history is reported and does not count as compared", async (t) =
   const { compared, remarks } = await replay(made);
   t.deepEqual(compared, ["event-counts", "trace"]);
   t.true(remarks.includes("history.jsonl is damaged (line 1 is not a history entry)"));
+  editFile(made, "history.jsonl", () => "");
+  const truncated = await replay(made);
+  t.deepEqual([truncated.code, truncated.compared], [0, compared]);
+  t.true(truncated.remarks.includes("history.jsonl ends early"));
 });
 
 test("equal event counts are not enough if the file was edited", async (t) => {

@@ -100,6 +100,10 @@ export const bugs = {
     mistake: "What was agreed on is stamped by the coordinator's clock, and not by its ballot.",
     caughtBy: "linearizable",
   },
+  "no-duplicate-filter": {
+    mistake: "A request that the network duplicates is executed twice.",
+    caughtBy: "linearizable",
+  },
   "increments-read-the-disk": {
     mistake:
       "A replica adds to what it has on disk of a counter, and not to what is on its way there.",

@@ -5,6 +5,11 @@
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { ms } from "../../kernel/time.ts";
+import {
+  createDuplicateFilter,
+  type DuplicateFilter,
+  isDuplicate,
+} from "../../parts/duplicate-filter.ts";
 import { describe } from "./describe.ts";
 import type { CassandraMessage } from "./messages.ts";
 import type { Config } from "./settings.ts";
@@ -23,6 +28,7 @@ interface DriverState {
   readonly heard: Set<Address>;
   /** By client, once it has written. */
   readonly clocks: Map<Address, StampingClock>;
+  readonly received: DuplicateFilter;
   turn: number;
 }
 
@@ -40,6 +46,7 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
       alive: setup.nodes,
       heard: new Set(),
       clocks: new Map(),
+      received: createDuplicateFilter(),
       turn: 0,
     };
   },
@@ -55,6 +62,9 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
     if (message.kind === "pong") return void state.heard.add(from);
     if (!("request" in message && "key" in message)) return;
     const { alive, setup } = state;
+    const isFiltering = !setup.config.bugs.includes("no-duplicate-filter");
+    if (isFiltering && isDuplicate(state.received, message.request, event.at))
+      return effects.mark("copy-ignored");
     if (alive.length === 0) {
       const { request } = message;
       return effects.send(from, { kind: "rejected", request, reason: "no-host-available" });

@@ -6,6 +6,7 @@
 import type { Done, Failed } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
+import { createDuplicateFilter } from "../../parts/duplicate-filter.ts";
 import {
   onBatchLogged,
   onBatchTimeOut,
@@ -17,6 +18,7 @@ import {
 } from "./batches.ts";
 import { onCount, onCounted, onCountTimeOut } from "./counters.ts";
 import { describe } from "./describe.ts";
+import { isDuplicateMessage } from "./duplicates.ts";
 import { gossip, noteAlive, onGossip } from "./gossip.ts";
 import { deliverHints, onHint, onHinted } from "./hints.ts";
 import { onCompare, onSearch } from "./indexed-rows.ts";
@@ -161,6 +163,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       peers: new Map(),
       clock: stampingClock(config, effects),
       calls: config.bugs.includes("calls-counted-anew") ? 0 : started,
+      received: createDuplicateFilter(),
       repairs: new Map(),
       writes: new Map(),
       reads: new Map(),
@@ -200,6 +203,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
     const { at } = event;
     if (event.kind === "message") {
       const { from, message } = event;
+      if (isDuplicateMessage(state, from, message, at)) return effects.mark("copy-ignored");
       const handler = messages[message.kind as Handled["kind"]] as Handler<unknown> | undefined;
       handler?.(state, from, message, at, effects);
     } else if (event.kind === "timer") {

@@ -3,6 +3,7 @@
 import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
+import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { PlacedHash } from "../../parts/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { Need, ReadLevel, SerialLevel, WriteLevel } from "./levels.ts";
@@ -207,6 +208,7 @@ export interface NodeState {
   readonly peers: Map<Address, Peer>;
   /** For writes that no driver has stamped. */
   readonly clock: StampingClock;
+  readonly received: DuplicateFilter;
   calls: number;
   /** In the order in which they began, and so in that of their time-outs. */
   readonly writes: Map<number, WriteCall>;

@@ -12,7 +12,9 @@ import type { Mix } from "../../../../sim/client/mix.ts";
 import { openLoop } from "../../../../sim/client/workload.ts";
 import type { WrittenRequest } from "../../../../sim/client/written-log.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
+import { duplication } from "../../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
+import { reordering } from "../../../../sim/faults/reordering.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { bugs } from "../../../../sim/systems/cassandra/bugs.ts";
@@ -137,6 +139,19 @@ export const bugsOfAgreement: readonly InjectedBug[] = [
       reproduction({
         workload: agreeing({ conditionalIncrement: 1 }),
         config: { clockError: ms(50) },
+      }),
+  },
+  {
+    name: "no-duplicate-filter",
+    statement: bugs["no-duplicate-filter"].mistake,
+    caughtBy: linearizable,
+    reproduction: () =>
+      reproduction({
+        workload: agreeing({ get: 0.2, conditionalPut: 0.8 }, 20),
+        faults: [
+          duplication({ share: 0.5, from: ms(0), until: seconds(5) }),
+          reordering({ share: 0.3, delay: ms(40), from: ms(0), until: seconds(5) }),
+        ],
       }),
   },
 ];

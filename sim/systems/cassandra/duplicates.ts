@@ -1,0 +1,41 @@
+/** Cassandra talks over TCP, so a node must not act twice on a message that the network duplicated. */
+
+import type { Address } from "../../kernel/role.ts";
+import type { LocalTime } from "../../kernel/time.ts";
+import { isDuplicate } from "../../parts/duplicate-filter.ts";
+import type { CassandraMessage } from "./messages.ts";
+import { buggy, type NodeState } from "./state.ts";
+
+export function isDuplicateMessage(
+  state: NodeState,
+  from: Address,
+  message: CassandraMessage,
+  at: LocalTime,
+): boolean {
+  const id = identify(state, from, message);
+  if (id === undefined || buggy(state, "no-duplicate-filter")) return false;
+  return isDuplicate(state.received, id, at);
+}
+
+/** Returns undefined for idempotent messages. */
+function identify(
+  { reads }: NodeState,
+  from: Address,
+  message: CassandraMessage,
+): number | string | undefined {
+  switch (message.kind) {
+    case "ask":
+      return message.request.request;
+    case "count":
+      return `count ${message.increment}`;
+    // The duplicate could be rejected although the original was accepted.
+    case "prepare":
+    case "propose":
+      return `${message.kind} ${from} ${message.call}`;
+    // One replica's acknowledgment of a read repair must count once.
+    case "written":
+      return reads.has(message.call) ? `written ${from} ${message.call}` : undefined;
+    default:
+      return undefined;
+  }
+}

@@ -86,11 +86,12 @@ export function onBatchLogged(
   const batch = state.batches.get(call);
   if (batch === undefined || !batch.waiting.includes(from)) return;
   batch.waiting = batch.waiting.filter((node) => node !== from);
-  if (batch.waiting.length === 0) writeAll(state, batch, at, effects);
+  if (batch.waiting.length === 0) writeAll(state, call, batch, at, effects);
 }
 
 function writeAll(
   state: NodeState,
+  call: number,
   batch: BatchCall,
   at: LocalTime,
   effects: CassandraEffects,
@@ -100,7 +101,9 @@ function writeAll(
   batch.parts = writes.map(() => -++state.calls as RequestId);
   for (const [index, { key, row }] of writes.entries()) {
     const request = batch.parts[index]!;
-    spread(state, { client: state.self, request, key, level, row }, at, effects);
+    const isSent = spread(state, { client: state.self, request, key, level, row }, at, effects);
+    // Replicas were marked down after the batch was logged. The batch log will replay it.
+    if (!isSent) return fail(state, call, batch, effects);
   }
 }
 
@@ -160,7 +163,8 @@ export const onForgetBatch = (
 
 /** One timer for what this node coordinates, one for what it keeps. */
 export function watchBatches(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
-  const [oldest] = state.batches.values();
+  // Once a batch is logged, its writes have their own timeouts.
+  const oldest = [...state.batches.values()].find(({ waiting }) => waiting.length > 0);
   if (oldest !== undefined && !state.isWatchingBatches) {
     state.isWatchingBatches = true;
     const ends = after(oldest.since, state.setup.config.writeTimeout);
@@ -169,7 +173,8 @@ export function watchBatches(state: NodeState, at: LocalTime, effects: Cassandra
   }
   if (state.batchLog.size === 0 || state.isReplaying) return;
   state.isReplaying = true;
-  const wait = (replayEvery - ((at - state.started) % replayEvery)) as Duration;
+  // After quick restarts, `started` is ahead of the clock.
+  const wait = (replayEvery - (Math.max(0, at - state.started) % replayEvery)) as Duration;
   effects.setTimer("replay-batches", wait, wait);
 }
 
@@ -199,7 +204,7 @@ export function replayBatches(state: NodeState, at: LocalTime, effects: Cassandr
     const own = { client: state.self, request: 0 as RequestId, level: "ANY", since: at } as const;
     const call: BatchCall = { ...own, writes, log: [], waiting: [], parts: [], replays: batch };
     state.batches.set(++state.calls, call);
-    writeAll(state, call, at, effects);
+    writeAll(state, state.calls, call, at, effects);
   }
   watchBatches(state, at, effects);
 }

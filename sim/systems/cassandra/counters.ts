@@ -53,14 +53,14 @@ export function onCount(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  const { self, shares } = state;
+  const { counterId, shares } = state;
   const has = state.rows.get(key)?.cells[0]?.shares;
   const isSlow = buggy(state, "increments-read-the-disk");
-  const own = (isSlow ? undefined : shares.get(key)) ?? has?.[self];
+  const own = (isSlow ? undefined : shares.get(key)) ?? has?.[counterId];
   const share = { clock: (own?.clock ?? 0) + 1, count: (own?.count ?? 0) + add };
   // The next increment may come before this one is on disk.
   shares.set(key, share);
-  const cell = counterCell({ ...has, [self]: share }, nextStamp(state.clock, at), bytes);
+  const cell = counterCell({ ...has, [counterId]: share }, nextStamp(state.clock, at), bytes);
   const row = { tombstone: undefined, cells: [cell] };
   spread(state, { client: from, request, key, level, row }, at, effects);
 }

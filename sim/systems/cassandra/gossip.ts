@@ -74,7 +74,14 @@ function hear(
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
-  if (node === state.self) return;
+  if (node === state.self) {
+    // Peers remember a later start that this disk has lost, and would ignore all new heartbeats.
+    if (isNewer({ started, count }, { started: state.started, count: state.heartbeats })) {
+      state.started = started + 1;
+      effects.persist({ kind: "started", at: state.started });
+    }
+    return;
+  }
   const peer = state.peers.get(node);
   const isNews = peer === undefined || isNewer({ started, count }, peer);
   if (isNews && status !== statusOf(state, node)) effects.persist({ kind: "status", node, status });

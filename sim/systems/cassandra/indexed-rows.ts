@@ -37,13 +37,14 @@ const send = (to: Address, found: Matching, effects: CassandraEffects): void =>
 export const having = (state: NodeState, { call, keys }: Compare, at: LocalTime): Matching => ({
   kind: "matching",
   call,
+  isComparison: true,
   rows: keys.map((key) => ({ key, row: rowFor(state, key, at) })),
 });
 
 /** What the node's index would give: finding it takes no time here. */
 export function matching(
   state: NodeState,
-  { call, column, value, table, ranges }: Search,
+  { call, column, value, table, ranges, ring = state.ring }: Search,
   at: LocalTime,
 ): Matching {
   const wanted = new Set(ranges);
@@ -55,7 +56,7 @@ export function matching(
   for (const [key, has] of state.rows) {
     if (String(valueIn(has, column, at)) !== value) continue;
     if (table !== undefined && !key.startsWith(`${table}/`)) continue;
-    if (!wanted.has(rangeOf(state, placeOf(key)))) continue;
+    if (!wanted.has(rangeOf({ setup: state.setup, ring }, placeOf(key)))) continue;
     const row = rowFor(state, key, at);
     if (itemValue(row, at) !== undefined) rows.push({ key, row });
   }

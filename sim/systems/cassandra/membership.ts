@@ -19,12 +19,16 @@ export function awaitChange(state: NodeState, at: LocalTime, effects: CassandraE
   const place = setup.cluster.joining.indexOf(self);
   if (place === -1) return;
   const wait = (until: number): Duration => Math.max(1, until - at) as Duration;
-  if (statusOf(state, self) === "out") {
+  const status = statusOf(state, self);
+  // A change that a crash interrupted resumes once the others have had time to learn of it.
+  if (status === "leaving") return effects.setTimer("leave", ringDelay, ringDelay);
+  if (status === "joining") effects.setTimer("join", ringDelay, ringDelay);
+  if (status === "out") {
     // Those that copy their data first are added one after the other.
     const joins = joinAfter + (bootstrap ? 3 * place * ringDelay : 0);
     effects.setTimer("join", wait(joins), wait(joins));
   }
-  if (leaveAfter === 0 || statusOf(state, self) === "left") return;
+  if (leaveAfter === 0 || status === "left") return;
   const leaves = leaveAfter + place * leaveEvery;
   effects.setTimer("leave", wait(leaves), wait(leaves));
 }
@@ -33,7 +37,7 @@ export function awaitChange(state: NodeState, at: LocalTime, effects: CassandraE
 export function join(state: NodeState, _at: LocalTime, effects: CassandraEffects): void {
   const status = statusOf(state, state.self);
   const { bootstrap, ringDelay } = state.setup.config;
-  if (status === "normal") return;
+  if (status !== "out" && status !== "joining") return;
   if (!bootstrap) return become(state, "normal", effects);
   if (status === "out") become(state, "joining", effects);
   else takeOver(state, effects);
@@ -67,8 +71,11 @@ export function leave(state: NodeState, _at: LocalTime, effects: CassandraEffect
   const { decommission, ringDelay } = state.setup.config;
   if (status === "left" || status === "out") return;
   if (!decommission) return become(state, "left", effects);
-  if (status !== "leaving") become(state, "leaving", effects);
-  else {
+  // A leaving node serves reads, so a joining node must first finish streaming.
+  if (status === "normal") {
+    state.streams = undefined;
+    become(state, "leaving", effects);
+  } else if (status === "leaving") {
     const stream = ++state.calls;
     const handed = handedTo(state);
     state.streams = { number: stream, waiting: [...handed.keys()] };

@@ -93,6 +93,8 @@ export interface Search {
   readonly column: string;
   readonly value: string;
   readonly table: string | undefined;
+  /** The coordinator's ring, which defines where the ranges begin. Default: the receiver's. */
+  readonly ring?: string;
   readonly ranges: readonly number[];
 }
 
@@ -108,6 +110,8 @@ export interface Matching {
   readonly call: number;
   /** It came by too many tombstones, and gave up. */
   readonly isOverwhelmed?: true;
+  /** Set in the response to `Compare`. */
+  readonly isComparison?: true;
   readonly rows: readonly KeyedRow[];
 }
 

@@ -146,7 +146,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
   name: "node",
   describe,
 
-  start(self, setup, { records }, at, effects) {
+  start(self, setup, { records, restarted }, at, effects) {
     const { config } = setup;
     const started = startAfter(records, at);
     const state: NodeState = {
@@ -157,6 +157,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
       nextRing: "",
       streams: undefined,
       started,
+      counterId: restarted ? (`${self}@${at}` as Address) : self,
       heartbeats: 0,
       rows: new Map(),
       hints: new Map(),

@@ -37,12 +37,13 @@ export function coordinateSearch(
     for (const node of nodes) addTo(ranges, node, end);
   }
   const waiting = [...ranges.keys()];
-  const begun = { client, request, level, since: at, asked, waiting };
+  const { ring } = state;
+  const begun = { ring, client, request, level, since: at, asked, waiting };
   state.searches.set(call, { ...begun, stage: "search", found: new Map() });
   const { index: column, key: value, table } = request;
   for (const [node, list] of ranges) {
     effects.mark("index-asked");
-    const question = { kind: "search", call, column, value, table, ranges: list } as const;
+    const question = { kind: "search", call, column, value, table, ring, ranges: list } as const;
     if (node !== state.self) effects.send(node, question, 64 + 8 * list.length);
     else onMatching(state, node, matching(state, question, at), at, effects);
   }
@@ -59,10 +60,12 @@ function addTo<Key, Value>(lists: Map<Key, Value[]>, key: Key, value: Value): vo
 export function onMatching(
   state: NodeState,
   from: Address,
-  { call, rows, isOverwhelmed }: Matching,
+  { call, rows, isOverwhelmed, isComparison }: Matching,
   at: LocalTime,
   effects: CassandraEffects,
 ): void {
+  // A duplicate from an earlier stage is not the response to this one.
+  if (state.searches.get(call)?.stage !== (isComparison ? "compare" : "search")) return;
   const search = heardBy(state, call, from);
   if (search === undefined) return;
   if (isOverwhelmed) {
@@ -101,11 +104,11 @@ function heardBy({ searches }: NodeState, call: number, from: Address): SearchCa
 /** Replicas that were asked about the range of a row and have not named it, with all such rows. */
 function silentOn(
   state: NodeState,
-  { found, asked }: SearchCall,
+  { found, asked, ring }: SearchCall,
 ): ReadonlyMap<Address, readonly string[]> {
   const silent = new Map<Address, string[]>();
   for (const [key, rows] of found) {
-    const replicas = asked.get(rangeOf(state, placeOf(key))) ?? [];
+    const replicas = asked.get(rangeOf({ setup: state.setup, ring }, placeOf(key))) ?? [];
     if (rows.size >= replicas.length) continue;
     for (const node of replicas) if (!rows.has(node)) addTo(silent, node, key);
   }

@@ -150,6 +150,8 @@ export interface SearchCall {
    * it may be newer. Then all that lack something get it.
    */
   stage: "search" | "compare" | "repair";
+  /** The ring that defines the ranges, even if it changes during the query. */
+  readonly ring: string;
   /** Which replicas are asked about each range, named by its last position. */
   readonly asked: ReadonlyMap<number, readonly Address[]>;
   /** Nodes that have not answered in this stage. */
@@ -197,8 +199,10 @@ export interface NodeState {
   nextRing: string;
   /** Rows in bulk, from or to these nodes, that a change of the ring waits for. */
   streams: { readonly number: number; waiting: readonly Address[] } | undefined;
-  /** When it started: later than all of its starts before. */
-  readonly started: number;
+  /** When it started: later than all of its starts before. Gossip raises it if a lost disk hid a later one. */
+  started: number;
+  /** Names this node's counter shares. It changes on restart, because other replicas may have shares that this disk lacks. */
+  readonly counterId: Address;
   heartbeats: number;
   readonly rows: Map<string, Row>;
   /** By column and value, then by key: the timestamp of what took its place. Absent: no row has left any value yet. */

@@ -171,8 +171,9 @@ function answer(write: WriteCall, effects: CassandraEffects): void {
 function watchWrites(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   if (state.isWatchingWrites) return;
   const { writeTimeout } = state.setup.config;
-  for (const { waiting, since } of state.writes.values()) {
-    if (waiting.length === 0) continue;
+  for (const { waiting, since, isAny } of state.writes.values()) {
+    // Such a write is waiting only for its hint to be flushed.
+    if (isAny && waiting.length === 0) continue;
     state.isWatchingWrites = true;
     const wait = Math.max(1, after(since, writeTimeout) - at) as Duration;
     return effects.setTimer("write-time-out", wait, wait);

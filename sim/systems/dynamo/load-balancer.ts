@@ -5,6 +5,11 @@
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { ms } from "../../kernel/time.ts";
+import {
+  createDuplicateFilter,
+  type DuplicateFilter,
+  isDuplicate,
+} from "../../parts/duplicate-filter.ts";
 import { describe } from "./describe.ts";
 import type { DynamoMessage } from "./messages.ts";
 
@@ -17,6 +22,7 @@ interface BalancerState {
   healthy: readonly Address[];
   /** Since the last health check. */
   readonly heard: Set<Address>;
+  readonly received: DuplicateFilter;
 }
 
 /** Assumption: as quick as load balancers can be set. */
@@ -28,7 +34,7 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
 
   start(_self, setup, _disk, _at, effects) {
     check(setup, effects);
-    return { setup, healthy: setup.machines, heard: new Set() };
+    return { setup, healthy: setup.machines, heard: new Set(), received: createDuplicateFilter() };
   },
 
   handle(state, event, effects) {
@@ -41,6 +47,8 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
     const { from, message } = event;
     if (message.kind === "pong") state.heard.add(from);
     else if ("key" in message && "request" in message) {
+      if (isDuplicate(state.received, message.request, event.at))
+        return effects.mark("copy-ignored");
       const { healthy } = state;
       const to = healthy[effects.pick(Math.max(1, healthy.length))];
       if (to === undefined) {

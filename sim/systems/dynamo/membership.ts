@@ -11,7 +11,7 @@ import { buggy, type NodeState } from "./state.ts";
 export function join(state: NodeState, effects: DynamoEffects): void {
   if (state.joined.split(" ").includes(state.self)) return;
   effects.mark("ring-joined");
-  effects.persist({ kind: "joined", machines: together(state.joined, state.self) });
+  effects.persist({ kind: "joined", machines: mergeMembers(state.joined, state.self) });
 }
 
 export function gossip({ self, setup, joined }: NodeState, effects: DynamoEffects): void {
@@ -28,13 +28,13 @@ export function onGossip(
   effects: DynamoEffects,
 ): void {
   const { joined } = state;
-  const all = buggy(state, "gossip-taken-as-told") ? theirs : together(joined, theirs);
+  const all = buggy(state, "gossip-taken-as-told") ? theirs : mergeMembers(joined, theirs);
   if (all !== joined) effects.persist({ kind: "joined", machines: all });
   if (all !== theirs) effects.send(from, { kind: "gossip", joined: all });
 }
 
 /** In the order of their names, so that whoever knows the same machines has the same ring. */
-const together = (one: string, other: string): string =>
+export const mergeMembers = (one: string, other: string): string =>
   [...new Set(`${one} ${other}`.split(" "))]
     .filter((name) => name !== "")
     .sort((left, right) => (left < right ? -1 : 1))

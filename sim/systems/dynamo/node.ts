@@ -6,13 +6,14 @@
 import type { RequestId } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
+import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
 import { clockName } from "../../parts/vector-clock.ts";
 import { compareWithOne, onCompare, onLeaves, onRepair } from "./anti-entropy.ts";
 import { describe } from "./describe.ts";
 import { noteSign, probe } from "./detection.ts";
 import { handOff, onHandedOff, onHandOff } from "./hand-off.ts";
 import { gossip, join, onGossip } from "./membership.ts";
-import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
+import type { DynamoEffects, DynamoMessage, DynamoRecord, Forward } from "./messages.ts";
 import { recallVersions } from "./naming.ts";
 import { onFound, onSilentRead } from "./reading.ts";
 import { onNotTaken, onRequest, onTaken } from "./requests.ts";
@@ -36,6 +37,7 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
       trees: new Map(),
       failed: new Set(),
       calls: Math.max(0, at),
+      received: createDuplicateFilter(),
       coordinated: new Map(),
       passedOn: new Map(),
     };
@@ -86,6 +88,7 @@ function onMessage(
       if (message.hops > 0) {
         effects.send(from, { kind: "taken", request: message.request.request });
       }
+      if (isDuplicateRequest(state, message, at)) return effects.mark("copy-ignored");
       return onRequest(state, message, at, effects);
     case "taken":
       return onTaken(state, message.request, effects);
@@ -124,6 +127,15 @@ function onMessage(
   }
 }
 
+/** A request that is deliberately forwarded again is not a network duplicate. */
+function isDuplicateRequest(
+  { received }: NodeState,
+  { request: { request }, hops, mayBeTaken }: Forward,
+  at: LocalTime,
+): boolean {
+  return !mayBeTaken && isDuplicate(received, hops === 0 ? request : `${request} ${hops}`, at);
+}
+
 function onTimer(state: NodeState, timer: string, at: LocalTime, effects: DynamoEffects): void {
   if (timer === "probe") return probe(state, effects);
   if (timer === "join") return join(state, effects);
@@ -150,8 +162,9 @@ function onPersisted(state: NodeState, record: DynamoRecord, effects: DynamoEffe
   carryOut(state, record);
   if (record.kind !== "keep" || record.tell === undefined) return;
   const { to, message } = record.tell;
-  if (to !== state.self) return effects.send(to, message);
-  if (message.kind === "stored") onStored(state, message.call, to, effects);
+  // A machine may also hand a hint off to itself, and must confirm that too.
+  if (to === state.self && message.kind === "stored") onStored(state, message.call, to, effects);
+  else effects.send(to, message);
 }
 
 function awaitHandOff({ setup }: NodeState, effects: DynamoEffects): void {

@@ -29,7 +29,9 @@ export function onRequest(
   const targets = targetsFor(state, key);
   const needed = request.kind === "get" ? config.reads : config.writes;
   if (targets.length < needed) {
-    if (!mayBeTaken) return refuse("too-few-replicas");
+    // The machine that forwarded a write may have given up on this one and sent it elsewhere.
+    const mayBeStored = mayBeTaken || (hops > 0 && request.kind !== "get");
+    if (!mayBeStored) return refuse("too-few-replicas");
     return effects.send(client, { kind: "failed", request: request.request, reason: "no-answer" });
   }
   const isMine = targets.some(({ node }) => node === self);

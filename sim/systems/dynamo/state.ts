@@ -3,6 +3,7 @@
 import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
 import type { MerkleTree } from "../../parts/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { Config } from "./settings.ts";
@@ -81,6 +82,7 @@ export interface NodeState {
   readonly trees: Map<number, MerkleTree>;
   /** Who does not answer this machine; others may think otherwise. */
   readonly failed: Set<Address>;
+  readonly received: DuplicateFilter;
   calls: number;
   readonly coordinated: Map<number, Coordinated>;
   readonly passedOn: Map<RequestId, PassedOn>;

@@ -3,6 +3,7 @@
 import type { Address } from "../../kernel/role.ts";
 import { placeOf } from "../../parts/hash-ring.ts";
 import { emptyTree, leafOf, rehash } from "../../parts/merkle-tree.ts";
+import { mergeMembers } from "./membership.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
 import { homesOf, rangeOf } from "./preference-list.ts";
 import { buggy, type NodeState } from "./state.ts";
@@ -48,7 +49,13 @@ export function carryOut(state: NodeState, record: DynamoRecord): void {
       state.name = record.name;
       return;
     case "joined":
-      return makeRoom(state, record.machines);
+      // The record was built before earlier ones were flushed, so it may lack their machines.
+      return makeRoom(
+        state,
+        buggy(state, "gossip-taken-as-told")
+          ? record.machines
+          : mergeMembers(state.joined, record.machines),
+      );
     case "delivered":
       return forget(state, record.to, record.key, record.versions);
     case "keep": {

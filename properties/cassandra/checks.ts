@@ -1,13 +1,23 @@
 import { node } from "../../sim/systems/cassandra/node.ts";
+import { recordDiskBacklog } from "../disk-backlog.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
 import { recordCassandra } from "./figures.ts";
+import { cassandraGuarantees } from "./guarantees.ts";
 import { cassandraAgreedWritesAreSeen } from "./invariants/cassandra-agreed-writes-are-seen.ts";
+import { cassandraBatchesAreAtomic } from "./invariants/cassandra-batches-are-atomic.ts";
+import { cassandraCountersAreBounded } from "./invariants/cassandra-counters-are-bounded.ts";
+import { cassandraHintsAreKept } from "./invariants/cassandra-hints-are-kept.ts";
 import { cassandraLatestWriteWins } from "./invariants/cassandra-latest-write-wins.ts";
 import { cassandraPromisesAreKept } from "./invariants/cassandra-promises-are-kept.ts";
+import { cassandraQueriesSeeAcknowledged } from "./invariants/cassandra-queries-see-acknowledged.ts";
 import { cassandraReadsSeeAcknowledged } from "./invariants/cassandra-reads-see-acknowledged.ts";
+import { cassandraRingChangesKeepData } from "./invariants/cassandra-ring-changes-keep-data.ts";
+import { cassandraStoresOnlyClientWrites } from "./invariants/cassandra-stores-only-client-writes.ts";
+import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavailable-is-justified.ts";
 import { cassandraWritesReachTheirLevel } from "./invariants/cassandra-writes-reach-their-level.ts";
 import * as pictures from "./pictures.ts";
+import { cassandraTiming } from "./timing.ts";
 
 /** What must hold of Cassandra, whose reads and writes need be in no one order. */
 export const cassandraChecks: SystemChecks = {
@@ -17,8 +27,17 @@ export const cassandraChecks: SystemChecks = {
     cassandraReadsSeeAcknowledged,
     cassandraPromisesAreKept,
     cassandraAgreedWritesAreSeen,
+    cassandraStoresOnlyClientWrites,
+    cassandraHintsAreKept,
+    cassandraBatchesAreAtomic,
+    cassandraRingChangesKeepData,
+    cassandraQueriesSeeAcknowledged,
+    cassandraCountersAreBounded,
+    cassandraUnavailableIsJustified,
   ],
-  recorders: () => [recordCassandra()],
+  guarantees: cassandraGuarantees,
+  timing: cassandraTiming,
+  recorders: () => [recordCassandra(), recordDiskBacklog(node)],
   copies: (world) => copiesOf(world.playing(node)),
   ...pictures,
 };

@@ -14,8 +14,8 @@ export function copiesOf(
     for (const [key, row] of state.rows) {
       if (some !== undefined && !some.has(key)) continue;
       const list = copies.get(key);
-      if (list === undefined) copies.set(key, [textOf(row)]);
-      else list.push(textOf(row));
+      if (list === undefined) copies.set(key, [describeRow(row)]);
+      else list.push(describeRow(row));
     }
   }
   const wanted = copiesWanted(views);
@@ -59,7 +59,7 @@ export function doAgree(rows: readonly string[], wanted: number): boolean {
   return Math.max(...alike.values()) >= wanted;
 }
 
-function textOf({ tombstone, cells }: Row): string {
+export function describeRow({ tombstone, cells }: Row): string {
   const columns = cells.map(({ column, value, stamp }) => `${column}${value} of ${stamp}`);
   const deleted = tombstone === undefined ? [] : [`deleted at ${tombstone.stamp}`];
   return [...deleted, ...columns].join(", ");

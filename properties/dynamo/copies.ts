@@ -1,5 +1,5 @@
 import type { NodeState } from "../../sim/systems/dynamo/state.ts";
-import { nameOf } from "../../sim/systems/dynamo/versions.ts";
+import { nameOf, type Versions } from "../../sim/systems/dynamo/versions.ts";
 
 /** By key: the names of the versions that each machine keeps as its own copy, a text a machine. */
 export function copiesOf(
@@ -14,4 +14,12 @@ export function copiesOf(
     }
   }
   return copies;
+}
+
+/** A machine's versions of a key, including those that it holds as hints. */
+export function listHeld({ keys, hints }: Readonly<NodeState>, key: string): Versions {
+  const own = keys.get(key)?.versions ?? [];
+  return hints.size === 0
+    ? own
+    : [...own, ...[...hints.values()].flatMap((kept) => kept.get(key) ?? [])];
 }

@@ -1,33 +1,76 @@
+import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import type { FinalProperty } from "../../property.ts";
-import { copiesOf, copiesWanted, doAgree } from "../copies.ts";
+import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import { noRow } from "../../../sim/systems/cassandra/rows.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import type { FinalProperty, Finding } from "../../property.ts";
+import { describeRow } from "../copies.ts";
+import { dropPurgeable } from "../rules/later-write.ts";
 
+/** Former replicas keep stale rows, so only the current ones are compared. Tombstones past their grace period are ignored. */
 export const cassandraReplicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "cassandra-replicas-converge",
   statement:
-    "After everything has healed, all replicas of a key have the same row, and nobody keeps writes for others.",
+    "After all faults have healed, all replicas of a key have the same row and no hints remain.",
   source: "Cassandra's manual, hints and repair",
 
   judge(world) {
     const views = world.playing(node);
-    const copies = copiesOf(views);
-    const checked = copies.size;
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nothing was ever written" };
-    const wanted = copiesWanted(views);
-    const broken = (reason: string) => ({ verdict: "broken", checked, reason }) as const;
+    const keys = new Set(views.flatMap(({ state }) => [...state.rows.keys()]));
+    const checked = keys.size;
+    const broken = (reason: string): Finding => ({ verdict: "broken", checked, reason });
     for (const { address, state } of views) {
-      for (const [other, kept] of state.hints) {
-        return broken(`${address} still keeps writes of ${counted(kept.size, "key")} for ${other}`);
-      }
+      for (const [target, hints] of state.hints)
+        return broken(`${address} still has ${counted(hints.size, "hint")} for ${target}`);
     }
-    for (const [key, rows] of copies) {
-      if (doAgree(rows, wanted)) continue;
-      return broken(`${key} is ${[...new Set(rows)].join(" here, there ")}`);
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no node has a row" };
+
+    const { state } = views[0]!;
+    const purgeBefore = Math.max(...views.map(({ clock }) => clock)) - state.setup.config.gcGrace;
+    for (const key of keys) {
+      const replicas = replicasOf(state, key);
+      const misplaced = checkPlacement(replicas, state);
+      if (misplaced !== undefined)
+        return broken(`${key} is placed on ${replicas.join(", ")}: ${misplaced}`);
+      const rows = replicas.map(
+        (address) =>
+          describeRow(
+            dropPurgeable(world.at(address, node)?.state.rows.get(key) ?? noRow, purgeBefore),
+          ) || "missing",
+      );
+      const other = rows.findIndex((row) => row !== rows[0]);
+      if (other !== -1)
+        return broken(
+          `${key} is ${rows[0]} on ${replicas[0]} but ${rows[other]} on ${replicas[other]}`,
+        );
     }
-    const reason = `${wanted} nodes each have the same rows of ${counted(checked, "key")}`;
-    return { verdict: "holds", checked, reason };
+    return {
+      verdict: "holds",
+      checked,
+      reason: `all replicas agree on ${counted(checked, "key")}`,
+    };
   },
 };
+
+function checkPlacement(
+  replicas: readonly Address[],
+  { ring, setup: { cluster, config } }: NodeState,
+): string | undefined {
+  for (const dataCenter of cluster.dataCentres) {
+    const listRacks = (nodes: readonly string[]): readonly string[] =>
+      nodes
+        .map((name) => cluster.places[name as Address]!)
+        .filter((place) => place.dataCentre === dataCenter)
+        .map(({ rack }) => rack);
+    const racks = listRacks(replicas);
+    if (racks.length !== config.copies)
+      return `expected ${counted(config.copies, "replica")} per data center`;
+    const used = new Set(racks).size;
+    if (used < config.copies && used < new Set(listRacks(ring.split(" "))).size)
+      return "two replicas share a rack while another rack has none";
+  }
+  return undefined;
+}

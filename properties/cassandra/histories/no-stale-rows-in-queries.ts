@@ -2,6 +2,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { itemName } from "../../../sim/client/item-key.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { writesByItem } from "../../histories/possible-writes.ts";
+import { singly } from "../../histories/singly.ts";
 import type { HistoryProperty } from "../../property.ts";
 import { freshnessOf } from "../../staleness/by-value.ts";
 
@@ -14,7 +15,7 @@ export const noStaleRowsInQueries: HistoryProperty = {
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",
 
   judge({ operations }) {
-    const writes = writesByItem(operations);
+    const writes = writesByItem(singly(operations));
     const shown = operations.filter(isByIndex).flatMap(rowsOf);
     const stale = shown.filter((row) => freshnessOf(row, writes.get(row.key) ?? []) === "stale");
     const checked = shown.length;

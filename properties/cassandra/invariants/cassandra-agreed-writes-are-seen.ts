@@ -1,107 +1,185 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import { RecentMap } from "../../../sim/parts/recent-map.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import type { Row } from "../../../sim/systems/cassandra/rows.ts";
-import type { Invariant, Step } from "../../property.ts";
+import type { KeyedRow } from "../../../sim/systems/cassandra/rows.ts";
+import type { NodeState, PaxosCall } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant, Step, Watcher, World } from "../../property.ts";
+import { findLatestProposal } from "../rules/ballots.ts";
 import { latestStamp } from "../rules/later-write.ts";
+import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
+import type { RingView } from "../tracking/ring-tracker.ts";
 
-/** Of one key. Zeros: none yet. */
-interface Known {
-  /** The latest ballot whose write was sent to replicas, the timestamp of that write, and when it was. */
-  agreed: { readonly ballot: number; readonly stamp: number; readonly at: number };
-  /** The latest ballot under which a write was proposed, and the timestamp of the row it was decided on. */
-  decided: { readonly ballot: number; readonly stamp: number };
+interface BallotRow {
+  readonly ballot: number;
+  readonly timestamp: number;
 }
 
-/**
- * Ballots are in one order, whatever the clocks say. Not judged once a disk has been lost, nor of what was written
- * so long ago that it may have been deleted and forgotten.
- */
+interface KeyBallots {
+  /** The latest committed write. */
+  agreed: BallotRow | undefined;
+  /** The latest proposal, with the row that its condition was evaluated on. */
+  decided: BallotRow | undefined;
+  highest: number;
+  /** Rounds up to this ballot may have relied on a promise that was lost, or on an outdated ring. */
+  excused: number;
+}
+
+interface Round extends RingView {
+  readonly acceptors: Set<Address>;
+  readonly voters: number;
+  isCommitted: boolean;
+}
+
+/** After a disk loss or an unsafe ring change, checking resumes with the first ballot above all earlier ones. */
 export const cassandraAgreedWritesAreSeen: Invariant = {
   kind: "invariant",
   name: "cassandra-agreed-writes-are-seen",
   statement:
-    "A lightweight transaction decides on a row that has all that was agreed on under earlier ballots.",
+    "A lightweight transaction commits only after a majority accepted it, and sees every write committed under an earlier ballot.",
   source: "Lamport 2001, §2.2; Cassandra's Paxos.md",
   watches: [node],
   onOccasion: true,
-
-  watch() {
-    let checked = 0;
-    let isJudged = true;
-    const keys = new Map<string, Known>();
-    const knownOf = (key: string): Known => {
-      const known = keys.get(key) ?? {
-        agreed: { ballot: 0, stamp: 0, at: 0 },
-        decided: { ballot: 0, stamp: 0 },
-      };
-      keys.set(key, known);
-      return known;
-    };
-    const missing = (key: string, stamp: number): string =>
-      `a write of ${key} is decided on without seeing that of ${stamp}, which was agreed on before`;
-
-    return {
-      get checked() {
-        return checked;
-      },
-      after(step) {
-        const { event, who } = step.by(node)!;
-        if (event === undefined && who.starts > 1 && who.disk.length === 0) isJudged = false;
-        if (!isJudged) return undefined;
-        for (const { key, ballot, row } of agreedIn(step)) {
-          const known = knownOf(key);
-          const stamp = latestStamp(row);
-          const { decided } = known;
-          if (ballot > known.agreed.ballot) known.agreed = { ballot, stamp, at: who.clock };
-          if (ballot < decided.ballot && stamp > decided.stamp) return missing(key, stamp);
-        }
-        for (const { key, ballot, row } of decidedIn(step)) {
-          const known = knownOf(key);
-          const stamp = latestStamp(row);
-          if (ballot > known.decided.ballot) known.decided = { ballot, stamp };
-          const { agreed } = known;
-          const isForgotten = agreed.at < who.clock - who.state.setup.config.gcGrace / 2;
-          if (agreed.ballot === 0 || isForgotten) continue;
-          checked += 1;
-          if (ballot > agreed.ballot && stamp < agreed.stamp) return missing(key, agreed.stamp);
-        }
-        return undefined;
-      },
-    };
-  },
+  watch: (world) => new AgreementWatcher(world),
 };
 
-interface Written {
-  readonly key: string;
-  readonly ballot: number;
-  readonly row: Row;
-}
+class AgreementWatcher implements Watcher {
+  checked = 0;
+  private readonly tracker: ClusterTracker;
+  private readonly keys = new Map<string, KeyBallots>();
+  private readonly rounds = new RecentMap<string, Round>(1 << 14);
+  private readonly world: World;
+  private ring = "";
+  private unsafeChanges = 0;
 
-/** What a coordinator has begun to write everywhere, as agreed on. */
-function agreedIn(step: Step): readonly Written[] {
-  const found: Written[] = [];
-  for (const effect of step.by(node)!.effects) {
-    const write =
-      effect.kind === "send" && effect.message.kind === "write"
-        ? effect.message
-        : effect.kind === "persist" && effect.record.kind === "row"
-          ? effect.record
-          : undefined;
-    if (write?.ballot === undefined) continue;
-    found.push({ key: write.key, ballot: write.ballot, row: write.row });
-    if (effect.kind === "send") break;
+  constructor(world: World) {
+    this.world = world;
+    this.tracker = getTracker(world);
   }
-  return found;
-}
 
-/** The rows on which coordinators decided to propose a write of their own. */
-function decidedIn(step: Step): readonly Written[] {
-  const { effects, who } = step.by(node)!;
-  for (const effect of effects) {
-    if (effect.kind !== "send" || effect.message.kind !== "propose") continue;
-    const { call, key, proposal } = effect.message;
-    const decidedOn = who.state.paxos.get(call);
-    if (proposal.row === undefined || decidedOn?.row === undefined || decidedOn.isOthers) return [];
-    return [{ key, ballot: proposal.ballot, row: decidedOn.row }];
+  after(step: Step): string | undefined {
+    const { tracker } = this;
+    const {
+      event,
+      effects,
+      who: { state },
+    } = tracker.observe(step);
+    if (tracker.hasLostData || tracker.ring.unsafeChanges !== this.unsafeChanges) {
+      this.unsafeChanges = tracker.ring.unsafeChanges;
+      for (const known of this.keys.values()) known.excused = known.highest;
+    }
+    if (this.keys.size === 0 && state.paxos.size === 0) return undefined;
+    if (event?.kind === "persisted" && event.record.kind === "accepted") {
+      this.rounds
+        .get(`${event.record.proposal.ballot} ${event.record.key}`)
+        ?.acceptors.add(state.self);
+    }
+    let error = this.ring === tracker.ring.ring ? undefined : this.checkHandover();
+    for (const effect of effects) {
+      const item =
+        effect.kind === "send"
+          ? effect.message
+          : effect.kind === "persist"
+            ? effect.record
+            : undefined;
+      if (item?.kind === "prepare") this.begin(state, item.call);
+      else if (item?.kind === "promised" && item.tell.to === state.self)
+        this.begin(state, item.tell.call);
+      else if ((item?.kind === "write" || item?.kind === "row") && item.ballot !== undefined) {
+        error ??= this.commit(state, item, item.ballot);
+      }
+    }
+    return error ?? (tracker.proposed && this.propose(state, tracker.proposed));
   }
-  return [];
+
+  private begin(
+    { paxos, ring, nextRing, setup: { config, cluster } }: NodeState,
+    call: number,
+  ): void {
+    const begun = paxos.get(call);
+    if (begun === undefined) return;
+    const { key, ballot, serial } = begun;
+    const known = this.keys.get(key) ?? {
+      agreed: undefined,
+      decided: undefined,
+      highest: 0,
+      excused: 0,
+    };
+    this.keys.set(key, known);
+    known.highest = Math.max(known.highest, ballot);
+    const voters = config.copies * (serial === "SERIAL" ? cluster.dataCentres.length : 1);
+    // A restarted coordinator may use a ballot again; the acceptors of its first use remain.
+    const name = `${ballot} ${key}`;
+    const acceptors = this.rounds.get(name)?.acceptors ?? new Set<Address>();
+    this.rounds.set(name, { ring, nextRing, voters, acceptors, isCommitted: false });
+  }
+
+  private commit(state: NodeState, { key, row }: KeyedRow, ballot: number): string | undefined {
+    const round = this.rounds.get(`${ballot} ${key}`);
+    if (round === undefined || round.isCommitted) return undefined;
+    round.isCommitted = true;
+    if (2 * round.acceptors.size <= round.voters) {
+      return `${state.self} committed ballot ${ballot} for ${key}, which only ${round.acceptors.size} of ${round.voters} replicas had accepted on disk`;
+    }
+    const known = this.excuseIfStale(key, round);
+    const agreed = { ballot, timestamp: latestStamp(row) };
+    if (ballot > (known.agreed?.ballot ?? 0)) known.agreed = agreed;
+    return known.decided && this.compare(state, key, agreed, known.decided);
+  }
+
+  private propose(
+    state: NodeState,
+    { key, ballot, row, proposal, isOthers }: PaxosCall,
+  ): string | undefined {
+    const round = this.rounds.get(`${ballot} ${key}`);
+    if (round === undefined) return undefined;
+    const known = this.excuseIfStale(key, round);
+    if (proposal === undefined || row === undefined || isOthers) return undefined;
+    const decided = { ballot, timestamp: latestStamp(row) };
+    if (ballot > (known.decided?.ballot ?? 0)) known.decided = decided;
+    return known.agreed && this.compare(state, key, known.agreed, decided);
+  }
+
+  /** After a ring change, every majority of the new replicas must still learn of the latest commit. */
+  private checkHandover(): string | undefined {
+    this.ring = this.tracker.ring.ring;
+    for (const [key, { agreed, excused }] of this.keys) {
+      const round = agreed && this.rounds.get(`${agreed.ballot} ${key}`);
+      if (agreed === undefined || round === undefined || agreed.ballot <= excused) continue;
+      const replicas = this.tracker.listReplicas(key);
+      const unaware = replicas.filter((address) => {
+        const acceptors = this.world.at(address, node)?.state.acceptors;
+        return acceptors !== undefined && findLatestProposal(acceptors.get(key)) < agreed.ballot;
+      });
+      if (2 * (replicas.length - unaware.length) >= round.voters) continue;
+      return `after a ring change, the committed ballot ${agreed.ballot} for ${key} is unknown to ${unaware.join(", ")}`;
+    }
+    return undefined;
+  }
+
+  private excuseIfStale(key: string, round: Round): KeyBallots {
+    const known = this.keys.get(key)!;
+    if (!this.tracker.ring.isCurrent(round)) {
+      known.excused = known.highest;
+      this.tracker.hasUsedStaleRing = true;
+    }
+    return known;
+  }
+
+  private compare(
+    { setup: { config } }: NodeState,
+    key: string,
+    agreed: BallotRow,
+    decided: BallotRow,
+  ): string | undefined {
+    if (agreed.ballot >= decided.ballot || agreed.ballot <= this.keys.get(key)!.excused)
+      return undefined;
+    if (decided.timestamp >= agreed.timestamp) {
+      this.checked += 1;
+      return undefined;
+    }
+    // Paxos state expires after gc_grace_seconds, like tombstones.
+    const hasExpired = agreed.timestamp < this.tracker.maxClock - config.gcGrace;
+    if (hasExpired || this.tracker.mayBePurged(key, agreed.timestamp, config)) return undefined;
+    return `ballot ${decided.ballot} evaluated its condition on ${key} without the write committed under the earlier ballot ${agreed.ballot}`;
+  }
 }

@@ -1,43 +1,77 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { noRow, type Row } from "../../../sim/systems/cassandra/rows.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { wronglyKept } from "../rules/later-write.ts";
+import { dropPurgeable, wronglyKept } from "../rules/later-write.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
+import { listRows } from "../tracking/request-terms.ts";
 
+/** Covers every way in which a row changes: writes, streams, compaction and restarts. */
 export const cassandraLatestWriteWins: Invariant = {
   kind: "invariant",
   name: "cassandra-latest-write-wins",
   statement:
-    "Of all writes of a column that a node has seen it keeps the one with the latest timestamp; of two at one instant a delete, or the larger value.",
+    "A node keeps the write with the latest timestamp for each column. In a tie, a delete wins, and then the larger value.",
   source: "Cassandra's manual, Dynamo page; Cells.java",
   watches: [node],
+  onOccasion: true,
 
-  watch() {
+  watch(world) {
+    const tracker = getTracker(world);
     let checked = 0;
-    /** What each node had of each key when it last wrote to it. */
-    const kept = new Map<Address, Map<string, Row>>();
+    /** Each node's rows when they were last checked. */
+    const previous = new Map<Address, Map<string, Row>>();
+
+    function checkRow(
+      { self, rows, setup }: NodeState,
+      key: string,
+      written: Row,
+      mayPurge: boolean,
+    ): string | undefined {
+      checked += 1;
+      const known = previous.get(self)!;
+      const row = rows.get(key) ?? noRow;
+      const error =
+        wronglyKept(row, written) ??
+        wronglyKept(row, known.get(key) ?? noRow) ??
+        findDeletedCell(row);
+      const before = known.get(key) ?? noRow;
+      known.set(key, row);
+      if (error === undefined) return undefined;
+      if (!mayPurge) return `${self}, ${key}: ${error}`;
+      const purgeBefore = tracker.maxClock - setup.config.gcGrace;
+      const lost = wronglyKept(row, dropPurgeable(before, purgeBefore));
+      return lost && `${self}, ${key}: ${lost} after compaction or a restart`;
+    }
+
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const { event, who } = step.by(node)!;
-        const { address, state } = who;
-        // It may have lost its disk.
-        if (event === undefined) kept.delete(address);
-        if (event?.kind !== "persisted") return undefined;
-        const rows = kept.get(address) ?? new Map<string, Row>();
-        kept.set(address, rows);
-        const { record } = event;
-        if (record.kind === "compacted") for (const key of record.keys) rows.delete(key);
-        if (record.kind !== "row") return undefined;
-        checked += 1;
-        const { key, row } = record;
-        const has = state.rows.get(key) ?? noRow;
-        const wrong = wronglyKept(has, row) ?? wronglyKept(has, rows.get(key) ?? noRow);
-        rows.set(key, has);
-        return wrong === undefined ? undefined : `${address}, ${key}: ${wrong}`;
+        const {
+          event,
+          who: { address, state },
+        } = tracker.observe(step);
+        let error: string | undefined;
+        if (event === undefined) {
+          if (tracker.hasLostData || !previous.has(address)) previous.set(address, new Map());
+          for (const key of previous.get(address)!.keys())
+            error ??= checkRow(state, key, noRow, true);
+        } else if (event.kind === "persisted") {
+          const { record } = event;
+          if (record.kind === "compacted")
+            for (const key of record.keys) error ??= checkRow(state, key, noRow, true);
+          for (const { key, row } of listRows(record)) error ??= checkRow(state, key, row, false);
+        }
+        return error;
       },
     };
   },
 };
+
+function findDeletedCell({ tombstone, cells }: Row): string | undefined {
+  const cell = tombstone && cells.find(({ stamp }) => stamp <= tombstone.stamp);
+  return cell && `${cell.value} with timestamp ${cell.stamp} survived a later delete`;
+}

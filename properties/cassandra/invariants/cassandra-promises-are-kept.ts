@@ -1,47 +1,135 @@
 import type { Address } from "../../../sim/kernel/role.ts";
+import type { CassandraRecord, PromiseGiven } from "../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { isObeyed } from "../rules/ballots.ts";
+import { findLatestProposal, isObeyed, timestampIn } from "../rules/ballots.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
 
-/** A promise counts once it is on disk: nobody is told before. A node without its disk is not judged. */
+/** The latest ballots for one key that a replica has flushed. */
+interface FlushedBallots {
+  promised: number;
+  /** Accepted or committed. */
+  accepted: number;
+}
+
+/** A replica that loses its disk is held to the promises that it makes afterward. */
 export const cassandraPromisesAreKept: Invariant = {
   kind: "invariant",
   name: "cassandra-promises-are-kept",
   statement:
-    "A replica that has promised to obey a ballot of a lightweight transaction accepts no earlier one, also after a restart.",
+    "A replica flushes a Paxos promise before sending it, then accepts no earlier ballot, and remembers its promises and accepted proposals across restarts.",
   source: "Lamport 2001, §2.2; Cassandra's Paxos.md",
   watches: [node],
   onOccasion: true,
 
-  watch() {
+  watch(world) {
+    const tracker = getTracker(world);
     let checked = 0;
-    /** By node, then by key: the latest ballot that it has promised to obey. */
-    const given = new Map<Address, Map<string, number>>();
+    /** By node, then by key. */
+    const flushed = new Map<Address, Map<string, FlushedBallots>>();
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const { event, effects, who } = step.by(node)!;
-        const { address, state, disk } = who;
-        if (event === undefined && disk.length === 0) given.delete(address);
-        const promised = given.get(address) ?? new Map<string, number>();
-        if (event?.kind === "persisted" && event.record.kind === "promised") {
-          const { key, ballot } = event.record;
-          promised.set(key, Math.max(ballot, promised.get(key) ?? 0));
-          given.set(address, promised);
-        }
+        const {
+          event,
+          effects,
+          who: { address, state },
+        } = tracker.observe(step);
+        if (event === undefined && (tracker.hasLostData || !flushed.has(address)))
+          flushed.set(address, new Map());
+        if (event !== undefined && state.acceptors.size === 0) return undefined;
+        const ballots = flushed.get(address)!;
+        if (event === undefined) return findForgotten(state, ballots, ballots.keys());
+        let error: string | undefined;
+        if (event.kind === "persisted")
+          error = findForgotten(state, ballots, recordBallots(ballots, event.record));
         for (const effect of effects) {
-          if (effect.kind !== "persist" || effect.record.kind !== "accepted") continue;
-          const { key, proposal } = effect.record;
-          const least = promised.get(key);
-          if (least === undefined) continue;
+          if (
+            effect.kind === "send" &&
+            effect.message.kind === "promise" &&
+            effect.message.isGiven
+          ) {
+            if (event.kind !== "persisted")
+              return `${address} sent its promise for ballot ${effect.message.ballot} before flushing it`;
+            error ??= findExpired(state, effect.message, event.at);
+          }
+          if (effect.kind !== "persist") continue;
+          const { record } = effect;
+          if (record.kind !== "accepted" && record.kind !== "promised") continue;
+          const promised = ballots.get(record.key)?.promised ?? 0;
+          if (promised === 0) continue;
           checked += 1;
-          if (isObeyed(proposal.ballot, least, state.setup.cluster.members.length)) continue;
-          return `${address} accepts ballot ${proposal.ballot} for ${key}, and had promised to obey ${least}`;
+          const { ballot } = record.kind === "accepted" ? record.proposal : record;
+          if (isObeyed(ballot, promised, state.setup.cluster.members.length)) continue;
+          return `${address} ${record.kind} ballot ${ballot} for ${record.key} after promising ballot ${promised}`;
         }
-        return undefined;
+        return error;
       },
     };
   },
 };
+
+/** Returns the keys that the record affects. */
+function recordBallots(
+  ballots: Map<string, FlushedBallots>,
+  record: CassandraRecord,
+): readonly string[] {
+  const raise = (key: string, promised: number, accepted: number): string => {
+    const known = ballots.get(key) ?? { promised, accepted };
+    ballots.set(key, {
+      promised: Math.max(known.promised, promised),
+      accepted: Math.max(known.accepted, accepted),
+    });
+    return key;
+  };
+  switch (record.kind) {
+    case "promised":
+      return [raise(record.key, record.ballot, 0)];
+    case "accepted":
+      return [raise(record.key, record.proposal.ballot, record.proposal.ballot)];
+    case "row":
+      return record.ballot === undefined ? [] : [raise(record.key, 0, record.ballot)];
+    case "rows":
+      return (record.acceptors ?? []).map(({ key, acceptor }) =>
+        raise(key, acceptor.promised, findLatestProposal(acceptor)),
+      );
+    default:
+      return [];
+  }
+}
+
+function findForgotten(
+  { self, acceptors }: NodeState,
+  ballots: ReadonlyMap<string, FlushedBallots>,
+  keys: Iterable<string>,
+): string | undefined {
+  for (const key of keys) {
+    const { promised, accepted } = ballots.get(key)!;
+    const acceptor = acceptors.get(key);
+    if ((acceptor?.promised ?? 0) < promised)
+      return `${self} forgot its promise of ballot ${promised} for ${key}`;
+    if (findLatestProposal(acceptor) < accepted)
+      return `${self} forgot the proposal for ${key} that it accepted under ballot ${accepted}`;
+  }
+  return undefined;
+}
+
+/** A proposal that is older than gc_grace_seconds could restore a row whose tombstone has been purged. */
+function findExpired(
+  { self, setup }: NodeState,
+  { accepted, committed }: PromiseGiven,
+  at: number,
+): string | undefined {
+  const expired = [accepted, committed].find(
+    (each) =>
+      each?.row !== undefined &&
+      timestampIn(each.ballot, setup.cluster.members.length) < at - setup.config.gcGrace,
+  );
+  return (
+    expired &&
+    `${self} reported the proposal of ballot ${expired.ballot}, which is older than gc_grace_seconds and could undo a delete`
+  );
+}

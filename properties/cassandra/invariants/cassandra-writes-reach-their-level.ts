@@ -1,57 +1,74 @@
-import type { Address } from "../../../sim/kernel/role.ts";
+import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
-import { nowOnDisk } from "../../now-on-disk.ts";
+import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant } from "../../property.ts";
-import { areEnough } from "../rules/enough-copies.ts";
-import { latestStamp } from "../rules/later-write.ts";
-import { readAcknowledged } from "../written.ts";
+import { getTracker, type TrackedRequest } from "../tracking/cluster-tracker.ts";
+import type { KeyLog, Mutation } from "../tracking/key-log.ts";
+import { satisfiesLevel } from "../tracking/read-rules.ts";
 
-/** Looks at disks: at what nodes have written, not at what they have told the coordinator. */
+/** Checks what nodes have flushed, not what they reported to the coordinator. */
 export const cassandraWritesReachTheirLevel: Invariant = {
   kind: "invariant",
   name: "cassandra-writes-reach-their-level",
   statement:
-    "When a client is told that a write is done, as many nodes as its level names have it on disk, or a later one.",
+    "When a write is acknowledged, as many replicas as its consistency level requires have flushed it or a newer write.",
   source: "Cassandra's manual, consistency levels",
   watches: [node],
-  // A load of counters has no such writes.
+  // A workload of counters has no such writes.
   onOccasion: true,
 
   watch(world) {
+    const tracker = getTracker(world);
     let checked = 0;
-    const acknowledged = readAcknowledged(world);
-    /** By key, then by node: the latest timestamp on its disk. */
-    const disks = new Map<string, Map<Address, number>>();
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const move = step.by(node)!;
-        const { who } = move;
-        for (const record of nowOnDisk(move)) {
-          if (record.kind !== "row") continue;
-          const { key, row } = record;
-          const on = disks.get(key) ?? new Map<Address, number>();
-          disks.set(key, on);
-          on.set(who.address, Math.max(latestStamp(row), on.get(who.address) ?? 0));
+        const { state } = tracker.observe(step).who;
+        for (const { tracked } of tracker.completed) {
+          const { request, mutations } = tracked;
+          if (mutations.length === 0 && (request.kind === "put" || request.kind === "delete")) {
+            return `${state.self} acknowledged a conditional write of ${tracked.key} that it never proposed`;
+          }
+          for (const mutation of mutations) {
+            checked += 1;
+            const error = checkCopies(tracker.getLog(mutation.key), mutation, tracked, state);
+            if (error !== undefined)
+              return `${state.self} acknowledged ${mutation.key} at ${tracked.level} ${error}`;
+          }
         }
-        const written = acknowledged(step);
-        if (written === undefined) return undefined;
-        checked += 1;
-        const { key, row, level } = written;
-        const { cluster, config } = who.state.setup;
-        const seen = new Map(cluster.dataCentres.map((name) => [name, 0]));
-        const stamp = latestStamp(row);
-        for (const [address, latest] of disks.get(key) ?? []) {
-          const { dataCentre } = cluster.places[address]!;
-          if (latest >= stamp) seen.set(dataCentre, seen.get(dataCentre)! + 1);
-        }
-        const local = cluster.places[who.address]!.dataCentre;
-        if (areEnough({ level, copies: config.copies, seen, local })) return undefined;
-        const counts = [...seen.values()].join(" and ");
-        return `${key} was acknowledged at level ${level} with a copy on ${counts} disks of ${config.copies}`;
+        return undefined;
       },
     };
   },
 };
+
+function checkCopies(
+  log: KeyLog,
+  { key, timestamp }: Mutation,
+  { level, ring, nextRing }: TrackedRequest,
+  state: NodeState,
+): string | undefined {
+  if (level === "ANY")
+    return log.isOnAnyDisk(timestamp) ? undefined : "with no copy or hint on disk";
+  const holders = log.listHolders(timestamp);
+  if (!satisfiesLevel(holders, level, state))
+    return `with copies on ${counted(holders.length, "disk")} (${holders.join(", ") || "none"})`;
+  if (ring === nextRing || state.ring !== ring || state.nextRing !== nextRing) return undefined;
+  // During a ring change, reads may use either ring.
+  for (const each of [ring, nextRing]) {
+    const replicas = replicasOf({ setup: state.setup, ring: each }, key);
+    if (
+      satisfiesLevel(
+        holders.filter((holder) => replicas.includes(holder)),
+        level,
+        state,
+      )
+    )
+      continue;
+    return `during a ring change with copies on ${holders.join(", ")}, too few of the replicas ${replicas.join(", ")}`;
+  }
+  return undefined;
+}

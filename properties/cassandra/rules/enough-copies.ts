@@ -49,3 +49,46 @@ export function doOverlap(reads: WriteLevel, writes: WriteLevel, copies: number)
   };
   return least(reads) + least(writes) > copies;
 }
+
+/** The replicas that respond at one consistency level, in the worst case. */
+export interface Quorum {
+  readonly total: number;
+  readonly byDataCenter: readonly number[];
+}
+
+/** `local` is the index of the coordinator's data center. */
+export function computeQuorum(
+  level: WriteLevel,
+  copies: number,
+  dataCenters: number,
+  local: number,
+): Quorum {
+  const most = (count: number): number => Math.floor(count / 2) + 1;
+  const all = copies * dataCenters;
+  const total = {
+    ANY: 0,
+    ONE: 1,
+    TWO: 2,
+    THREE: 3,
+    QUORUM: most(all),
+    ALL: all,
+    LOCAL_ONE: 1,
+    LOCAL_QUORUM: most(copies),
+    EACH_QUORUM: most(copies) * dataCenters,
+  }[level];
+  const byDataCenter = Array.from({ length: dataCenters }, (_, index) => {
+    if (level === "EACH_QUORUM") return most(copies);
+    return level.startsWith("LOCAL") && index === local ? total : 0;
+  });
+  return { total, byDataCenter };
+}
+
+/** A lower bound on the number of replicas that two quorums share. */
+export function countOverlap(one: Quorum, other: Quorum, copies: number): number {
+  const { length } = one.byDataCenter;
+  let overlap = one.total + other.total - copies * length;
+  for (let index = 0; index < length; index += 1) {
+    overlap = Math.max(overlap, one.byDataCenter[index]! + other.byDataCenter[index]! - copies);
+  }
+  return overlap;
+}

@@ -14,7 +14,7 @@ export function wronglyKept(row: Row, written: Row): string | undefined {
   if (written.tombstone !== undefined && written.tombstone.stamp > deleted) {
     return `the delete of ${written.tombstone.stamp} is missing`;
   }
-  for (const { column, stamp, value, shares } of written.cells) {
+  for (const { column, stamp, value, shares, expiring } of written.cells) {
     const has = row.cells.find((cell) => cell.column === column);
     if (shares !== undefined) {
       const lost = row.tombstone === undefined ? lostShare(has, shares) : undefined;
@@ -24,7 +24,9 @@ export function wronglyKept(row: Row, written: Row): string | undefined {
     if (has === undefined ? deleted >= stamp : has.stamp > stamp) continue;
     if (has?.stamp === stamp && has.value === value) continue;
     // Two writes at one instant: everybody has to keep the same one.
-    if (has?.stamp === stamp && isLarger(has.value, value)) continue;
+    const outlivesBy = (has?.expiring?.at ?? 0) - (expiring?.at ?? 0);
+    if (has?.stamp === stamp && (outlivesBy === 0 ? isLarger(has.value, value) : outlivesBy > 0))
+      continue;
     return `${value} of ${stamp} lost to ${has?.value ?? "nothing"} of ${has?.stamp ?? deleted}`;
   }
   return undefined;
@@ -53,3 +55,9 @@ const isLarger = (
 
 /** Puts numbers below 0 above all others, as their bytes are. */
 const signBit = 0x20_0000_0000_0000;
+
+/** Drops the tombstone and the expired cells if their grace period began before this time. */
+export const dropPurgeable = ({ tombstone, cells }: Row, before: number): Row => ({
+  tombstone: tombstone !== undefined && tombstone.since >= before ? tombstone : undefined,
+  cells: cells.filter(({ expiring }) => (expiring?.at ?? before) >= before),
+});

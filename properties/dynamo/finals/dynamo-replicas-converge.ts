@@ -1,39 +1,44 @@
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import type { FinalProperty } from "../../property.ts";
+import type { FinalProperty, Finding } from "../../property.ts";
 import { copiesOf } from "../copies.ts";
 
-/** Whoever the ring says should keep a key: there are N of them, and they agree. */
 export const dynamoReplicasConverge: FinalProperty = {
   kind: "final",
   isOfAnyLoad: true,
   name: "dynamo-replicas-converge",
   statement:
-    "After everything has healed, N machines keep the same versions of each key, and none keeps any for another.",
+    "After all faults have healed, N machines have the same versions of each key and no hints remain.",
   source: "DeCandia et al., SOSP 2007, §4.6 and §4.7",
 
   judge(world) {
     const views = world.playing(node);
     const copies = copiesOf(views);
     const checked = copies.size;
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nothing was ever written" };
-    const wanted = views[0]!.state.setup.config.copies;
-    const broken = (reason: string) => ({ verdict: "broken", checked, reason }) as const;
+    const broken = (reason: string): Finding => ({ verdict: "broken", checked, reason });
     for (const { address, state } of views) {
-      for (const [other, kept] of state.hints) {
-        return broken(`${address} still keeps ${counted(kept.size, "key")} for ${other}`);
-      }
+      for (const [target, hints] of state.hints)
+        return broken(`${address} still has ${counted(hints.size, "hint")} for ${target}`);
     }
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no machine has a key" };
+
+    const wanted = views[0]!.state.setup.config.copies;
     for (const [key, versions] of copies) {
-      if (versions.length !== wanted) {
-        return broken(
-          `${key} is kept by ${counted(versions.length, "machine")}, expected ${wanted}`,
-        );
-      }
-      const other = versions.find((each) => each !== versions[0]);
-      if (other !== undefined) return broken(`${key} is ${versions[0]} here and ${other} there`);
+      const other = versions.findIndex((each) => each !== versions[0]);
+      if (other === -1 && versions.length === wanted) continue;
+      const holders = views
+        .filter(({ state }) => state.keys.has(key))
+        .map(({ address }) => address);
+      return broken(
+        other === -1
+          ? `${key} is stored on ${holders.join(", ")}, expected ${counted(wanted, "machine")}`
+          : `${key} has version ${versions[0]} on ${holders[0]} but ${versions[other]} on ${holders[other]}`,
+      );
     }
-    const reason = `${wanted} machines each keep the same versions of ${counted(checked, "key")}`;
-    return { verdict: "holds", checked, reason };
+    return {
+      verdict: "holds",
+      checked,
+      reason: `all replicas agree on ${counted(checked, "key")}`,
+    };
   },
 };

@@ -1,78 +1,78 @@
-import { counted } from "../../../sim/parts/counted.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
+import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
 import { nameOf, type Version } from "../../../sim/systems/dynamo/versions.ts";
-import type { Invariant, World } from "../../property.ts";
+import { DiskLosses } from "../../disk-losses.ts";
+import type { Invariant } from "../../property.ts";
 import { readAcknowledged, type WrittenVersion } from "../acknowledged.ts";
-import { hasSeen } from "../rules/has-seen.ts";
+import { begunIn } from "../begun.ts";
+import { listHeld } from "../copies.ts";
+import { accountsFor } from "../rules/replaces.ts";
+
+interface AcknowledgedVersion extends WrittenVersion {
+  /** The number of disk losses before the write began. */
+  readonly diskLosses: number;
+}
 
 /**
- * Judged when the run is over. Where the last writer wins, acknowledged versions do get lost, and
- * clocks that were cut short have forgotten what they replaced: neither is judged.
+ * Checked when the run ends. Only disks lost after a write began count against it. A handoff may merge two of
+ * its W copies, and a truncated clock no longer shows which versions it replaced.
  */
 export const dynamoKeepsAcknowledged: Invariant = {
   kind: "invariant",
   name: "dynamo-keeps-acknowledged",
   statement:
-    "An acknowledged version, or one that has seen it, is kept while fewer than W machines lose their disks.",
+    "An acknowledged version, or one that replaces it, survives unless all machines that held it lose their disks.",
   source: "DeCandia et al., SOSP 2007, §4.4 (no update is lost) and §4.6",
   watches: [node],
   onOccasion: true,
 
-  watch(world) {
+  watch() {
     const acknowledged = readAcknowledged();
-    const written: WrittenVersion[] = [];
+    const losses = new DiskLosses();
+    const lossesAtStart = new WeakMap<Version, number>();
+    const written: AcknowledgedVersion[] = [];
+    /** Includes the last state of machines that are down. */
+    const states = new Map<Address, NodeState>();
+    const truncated = new Set<string>();
+    const handedOff = new Set<string>();
     let checked = 0;
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        written.push(...acknowledged(step));
+        const move = step.by(node)!;
+        const { address, state } = move.who;
+        states.set(address, state);
+        losses.observe(move);
+        if (move.event?.kind === "message" && move.event.message.kind === "handed-off")
+          handedOff.add(move.event.message.key);
+        const begun = begunIn(step);
+        if (begun !== undefined) {
+          if (losses.count > 0) lossesAtStart.set(begun.version, losses.count);
+          if (begun.version.clock.length >= state.setup.config.clockLimit - 1)
+            truncated.add(begun.key);
+        }
+        for (const { key, version } of acknowledged(step))
+          written.push({ key, version, diskLosses: lossesAtStart.get(version) ?? 0 });
         return undefined;
       },
       atEnd() {
-        if (!isJudged(world)) return undefined;
-        checked = written.length;
-        const kept = keptVersions(world);
-        const lost = written.filter(
-          ({ key, version }) => !kept.get(key)?.some((each) => hasSeen(each, version)),
-        );
-        const [first] = lost;
-        return first === undefined
-          ? undefined
-          : `of ${counted(checked, "acknowledged version")} ${lost.length} on no machine, nor is one that has seen them: first ${nameOf(first.version)} of ${first.key}`;
+        const machines = [...states.values()];
+        for (const { key, version, diskLosses } of written) {
+          const { config } = machines[0]!.setup;
+          if (machines.some((state) => accountsFor(listHeld(state, key), version, config)))
+            checked += 1;
+          else if (
+            !truncated.has(key) &&
+            losses.countMachinesSince(diskLosses) < (handedOff.has(key) ? 1 : config.writes)
+          ) {
+            return `no machine has the acknowledged version ${nameOf(version)} of ${key}, or a version that replaces it`;
+          }
+        }
+        return undefined;
       },
     };
   },
 };
-
-function isJudged(world: World): boolean {
-  const views = world.playing(node);
-  const [first] = views;
-  if (first === undefined) return false;
-  const { machines, config } = first.state.setup;
-  const wiped = views.filter(({ disk }) => disk.some(({ kind }) => kind === "name"));
-  return (
-    views.length === machines.length &&
-    wiped.length < config.writes &&
-    config.reconciliation === "by-the-client" &&
-    config.clockLimit > machines.length + wiped.length
-  );
-}
-
-/** By key, on any machine and for whomever. */
-function keptVersions(world: World): ReadonlyMap<string, readonly Version[]> {
-  const kept = new Map<string, Version[]>();
-  const add = (key: string, versions: readonly Version[]): void => {
-    const list = kept.get(key) ?? [];
-    list.push(...versions);
-    kept.set(key, list);
-  };
-  for (const { state } of world.playing(node)) {
-    for (const [key, { versions }] of state.keys) add(key, versions);
-    for (const hints of state.hints.values()) {
-      for (const [key, versions] of hints) add(key, versions);
-    }
-  }
-  return kept;
-}

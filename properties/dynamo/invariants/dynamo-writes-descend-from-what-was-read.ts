@@ -1,8 +1,9 @@
+import type { Delete, Put } from "../../../sim/client/operation.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { contextOf, nameOf, type Version } from "../../../sim/systems/dynamo/versions.ts";
 import type { Invariant, Step } from "../../property.ts";
-import { begunIn } from "../begun.ts";
+import { begunIn, storedIn } from "../begun.ts";
 
 /**
  * Less would leave versions beside their successors; more would replace what the client never saw, and
@@ -19,16 +20,32 @@ export const dynamoWritesDescendFromWhatWasRead: Invariant = {
 
   watch() {
     let checked = 0;
+    /** By key and clock name: the count of the latest version on its coordinator's disk. */
+    const latest = new Map<string, number>();
     return {
       get checked() {
         return checked;
       },
       after(step) {
-        const context = contextIn(step);
-        const begun = context === undefined ? undefined : begunIn(step);
-        if (context === undefined || begun === undefined) return undefined;
+        const { clockLimit, tellsWritesApart } = step.by(node)!.who.state.setup.config;
+        const stored = tellsWritesApart ? storedIn(step) : undefined;
+        if (stored !== undefined)
+          latest.set(`${stored.key} ${stored.version.node}`, stored.version.count);
+        const write = findClientWrite(step);
+        const begun = write === undefined ? undefined : begunIn(step);
+        if (write === undefined || begun === undefined) return undefined;
         checked += 1;
-        const { clockLimit } = step.by(node)!.who.state.setup.config;
+        const { key, version } = begun;
+        const context = countsOf(contextOf(write.context).clock);
+        if (
+          write.condition !== undefined ||
+          version.value !== (write.kind === "put" ? write.value : undefined)
+        ) {
+          return `${nameOf(version)} of ${key} is not what r${write.request} requested`;
+        }
+        const previous = tellsWritesApart ? (latest.get(`${key} ${version.node}`) ?? 0) : 0;
+        if (previous > (context.get(version.node) ?? 0))
+          return `${nameOf(version)} of ${key} replaces ${version.node}:${previous}, which its client had not read`;
         const wrong = differenceOf(context, begun.version, clockLimit);
         return wrong && `${nameOf(begun.version)} of ${begun.key} ${wrong}`;
       },
@@ -41,13 +58,12 @@ type Counts = ReadonlyMap<string, number>;
 const countsOf = (clock: Version["clock"]): Counts =>
   new Map(clock.map(({ node: name, count }) => [name, count]));
 
-/** Undefined: the step took no write from a client. */
-function contextIn(step: Step): Counts | undefined {
+function findClientWrite(step: Step): Put | Delete | undefined {
   const event = step.by(node)?.event;
   if (event?.kind !== "message" || event.message.kind !== "forward") return undefined;
   const { request } = event.message;
   if (request.kind !== "put" && request.kind !== "delete") return undefined;
-  return countsOf(contextOf(request.context).clock);
+  return request;
 }
 
 function differenceOf(context: Counts, version: Version, clockLimit: number): string | undefined {

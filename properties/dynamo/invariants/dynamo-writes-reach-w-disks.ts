@@ -5,6 +5,8 @@ import { nameOf } from "../../../sim/systems/dynamo/versions.ts";
 import { nowOnDisk } from "../../now-on-disk.ts";
 import type { Invariant, Step } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
+import { listHeld } from "../copies.ts";
+import { accountsFor } from "../rules/replaces.ts";
 
 /** Looks at disks: at what machines have written, not at what they have told the coordinator. */
 export const dynamoWritesReachWDisks: Invariant = {
@@ -13,6 +15,7 @@ export const dynamoWritesReachWDisks: Invariant = {
   statement: "When a client is told that a write is done, W machines have it on disk.",
   source: "DeCandia et al., SOSP 2007, §4.5 and §5",
   watches: [node],
+  onOccasion: true,
 
   watch() {
     let checked = 0;
@@ -47,11 +50,14 @@ export const dynamoWritesReachWDisks: Invariant = {
 function nowHeld(step: Step): readonly string[] {
   const move = step.by(node);
   if (move === undefined) return [];
-  const { event, effects } = move;
+  const { event } = move;
   const stored = nowOnDisk(move).flatMap((record) =>
     record.kind === "keep" ? record.versions.map(nameOf) : [],
   );
   if (event?.kind !== "message" || event.message.kind !== "store") return stored;
-  const isPending = effects.some(({ kind }) => kind === "persist");
-  return isPending ? [] : event.message.versions.map(nameOf);
+  const { state } = move.who;
+  const held = listHeld(state, event.message.key);
+  return event.message.versions
+    .filter((each) => accountsFor(held, each, state.setup.config))
+    .map(nameOf);
 }

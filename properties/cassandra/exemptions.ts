@@ -1,0 +1,207 @@
+/** Why Cassandra does not give a guarantee in a run. Each function returns undefined if its reason does not apply. */
+
+import type { Config } from "../../sim/systems/cassandra/settings.ts";
+import { boundClockSkew, delayCompletion, isLossExplainedBy } from "../clock-skew.ts";
+import { explainDiskBacklog } from "../disk-backlog.ts";
+import type { RunConditions } from "../guarantee.ts";
+import { findPlainKeys, isConditionalWrite } from "./histories/serial-operations.ts";
+import { computeQuorum, countOverlap } from "./rules/enough-copies.ts";
+import { computeRecoveryTime, computeReplayTime } from "./timing.ts";
+import { type ClusterTracker, getTracker } from "./tracking/cluster-tracker.ts";
+import type { Confirmation } from "./tracking/key-log.ts";
+import { resolveLevel, toPlainLevel } from "./tracking/request-terms.ts";
+
+const getConfig = ({ world }: RunConditions): Config => getTracker(world).setup.config;
+
+const boundTimestampError = (run: RunConditions): number =>
+  2 * getConfig(run).clockError + boundClockSkew(run.faults);
+
+export const explainTtl = (run: RunConditions): string | undefined =>
+  getConfig(run).timeToLive > 0 ? "rows expire by TTL" : undefined;
+
+function explainRingChange({ world }: RunConditions): string | undefined {
+  const { ring, hasUsedStaleRing } = getTracker(world);
+  if (ring.unsafeChanges > 0)
+    return "the ring changed without streaming, during another change, or by a disk loss";
+  return hasUsedStaleRing
+    ? "a coordinator did not learn of a ring change within the ring delay"
+    : undefined;
+}
+
+export function explainUnsafePaxos(run: RunConditions): string | undefined {
+  const { losses, serialQuorums, maxClock } = getTracker(run.world);
+  if (serialQuorums.size === 0) return undefined;
+  if (serialQuorums.size > 1)
+    return "LOCAL_SERIAL quorums do not overlap with quorums of other data centers";
+  if (losses.count > 0) return "a replica lost its Paxos state with its disk and was not replaced";
+  if (maxClock + boundTimestampError(run) > getConfig(run).gcGrace)
+    return "Paxos state expires after gc_grace_seconds";
+  return explainRingChange(run);
+}
+
+export function explainPlainWrites({ history }: RunConditions): string | undefined {
+  const plain = findPlainKeys(history);
+  const hasSerialKey = history.operations.some(
+    (each) => isConditionalWrite(each) && !plain.has(each.key),
+  );
+  return hasSerialKey
+    ? undefined
+    : "plain writes are ordered by timestamp, and no key has only lightweight transactions";
+}
+
+/** Whether a read at this consistency, from any data center, contacts a surviving copy of every acknowledged write. */
+function overlapsAllWrites({ world }: RunConditions, consistency: string | undefined): boolean {
+  const tracker = getTracker(world);
+  const { config, cluster } = tracker.setup;
+  const level = toPlainLevel(resolveLevel(consistency, config));
+  return cluster.dataCentres.every((_, local, { length }) => {
+    const quorum = computeQuorum(level, config.copies, length, local);
+    return listAcknowledged(tracker).every(
+      (write) => countOverlap(quorum, write.quorum, config.copies) > tracker.countLostCopies(write),
+    );
+  });
+}
+
+const listAcknowledged = ({ keys }: ClusterTracker): readonly Confirmation[] =>
+  [...keys.values()].flatMap(({ confirmations }) =>
+    confirmations.filter(({ by }) => by === "acknowledged"),
+  );
+
+export function explainWeakFinalReads(run: RunConditions): string | undefined {
+  const tracker = getTracker(run.world);
+  const reason = explainTtl(run) ?? explainRingChange(run);
+  if (reason !== undefined || overlapsAllWrites(run, "strong")) return reason;
+  const writes = listAcknowledged(tracker);
+  if (writes.some((write) => Math.max(1, write.quorum.total) <= tracker.countLostCopies(write))) {
+    return "every disk that acknowledged a write may have been lost";
+  }
+  const mayLoseHints = tracker.ring.changedAt > 0 || tracker.maxClock > getConfig(run).gcGrace;
+  if (mayLoseHints && writes.some(({ quorum }) => quorum.total === 0)) {
+    return "a write at ANY may exist only as a hint that expired or went to a former replica";
+  }
+  return (
+    explainDivergence(run) &&
+    "the final reads need not overlap the writes, and replicas need not have converged"
+  );
+}
+
+/** Deleted data returns if a tombstone is purged while an older write is still on a replica or in transit. */
+export function explainResurrection(run: RunConditions): string | undefined {
+  const tracker = getTracker(run.world);
+  const config = getConfig(run);
+  const purgeBefore = tracker.maxClock - config.gcGrace;
+  if (purgeBefore < 0) return undefined;
+  const isGraceShort =
+    run.faults.length > 0 && config.gcGrace < run.loadEnds + computeHintTime(run);
+  for (const [key, log] of tracker.keys) {
+    for (const { timestamp, removedAt } of log.mutations) {
+      if (removedAt > purgeBefore || !log.isOnAnyDisk(timestamp)) continue;
+      const isEverywhere =
+        tracker.losses.count === 0 &&
+        tracker.ring.changedAt === 0 &&
+        tracker.listReplicas(key).every((replica) => log.hasStored(replica, timestamp));
+      if (isGraceShort || !isEverywhere)
+        return "a tombstone may have been purged before it replaced every older copy";
+    }
+  }
+  return undefined;
+}
+
+/** Applies only if timestamp order explains every lost write. */
+export function explainTimestampOrder(run: RunConditions): string | undefined {
+  const plain = findPlainKeys(run.history);
+  const error = boundTimestampError(run);
+  const isRestamped = run.marks.has("paxos-finished-for-another");
+  const isPaxosSafe = explainUnsafePaxos(run) === undefined;
+  // Cassandra has no idempotency tokens: each attempt at a batch is a separate write.
+  const isExplained = isLossExplainedBy(run.history, ({ token: _token, ...write }) => {
+    if (!isConditionalWrite(write)) return delayCompletion(write, error);
+    if (isPaxosSafe && !plain.has(write.key)) return write;
+    return isRestamped && write.outcome === "ok"
+      ? { ...write, outcome: "info" }
+      : delayCompletion(write, error);
+  });
+  return isExplained
+    ? "an earlier write won with a later timestamp, from clock error, a retry or a repeated Paxos proposal"
+    : undefined;
+}
+
+export function explainStaleReads(run: RunConditions): string | undefined {
+  const tracker = getTracker(run.world);
+  if (boundTimestampError(run) > 0) return "with clock error, timestamps need not follow real time";
+  if (run.marks.has("paxos-finished-for-another"))
+    return "a repeated Paxos proposal gets a new timestamp";
+  if (tracker.ring.changedAt > 0)
+    return "a coordinator may read from former replicas until it learns of a ring change";
+  const levels = new Set<string | undefined>();
+  for (const { kind, phase, consistency } of run.history.operations) {
+    if (phase === "load" && (kind === "get" || kind === "query")) levels.add(consistency);
+  }
+  const weak = [...levels].find((level) => !overlapsAllWrites(run, level));
+  if (weak !== undefined)
+    return `reads at ${resolveLevel(weak, getConfig(run))} need not overlap the surviving copies of a write`;
+  return explainTtl(run) ?? explainResurrection(run);
+}
+
+/** A clock that jumps backward delays the timeout that creates a hint. */
+function computeHintTime(run: RunConditions): number {
+  const config = getConfig(run);
+  return (
+    computeRecoveryTime(config) +
+    config.writeTimeout +
+    config.hintsEvery +
+    boundClockSkew(run.faults)
+  );
+}
+
+const crashKinds: readonly string[] = ["crash", "restart", "wipe", "zone-outage"];
+
+export function explainDivergence(run: RunConditions): string | undefined {
+  const { ring, maxClock } = getTracker(run.world);
+  const { faults, marks, loadEnds, settle } = run;
+  const config = getConfig(run);
+  const mayHaveMissedWrites = faults.length > 0 || marks.has("hint-kept") || marks.has("node-down");
+  if (!mayHaveMissedWrites && ring.changedAt === 0) return explainLocalCommit(run);
+  const backlog = explainDiskBacklog(run);
+  if (backlog !== undefined) return backlog;
+  const idle = Math.min(settle, loadEnds + settle - ring.changedAt);
+  const hintTime = config.hints ? computeHintTime(run) : computeRecoveryTime(config);
+  if (idle < hintTime) return "the run ends before all hints must have been delivered";
+  if (marks.has("batch-replayed") && idle < computeReplayTime(config))
+    return "the run ends while batches are being replayed";
+  const repairTime = hintTime + 2 * config.repairEvery;
+  const isPurging =
+    config.gcGrace < Math.min(maxClock, loadEnds + hintTime + 2 * config.repairEvery);
+  // Repair ignores purgeable tombstones, which still hide rows until they are compacted.
+  const purgeTime = isPurging
+    ? config.timeToLive + config.gcGrace + config.compactEvery + boundClockSkew(faults)
+    : 0;
+  if (config.repairEvery > 0 && idle >= repairTime + purgeTime) return undefined;
+  const cause =
+    (!config.hints && "hinted handoff is off") ||
+    ((marks.has("hint-dropped") || isPurging) && "hints expire") ||
+    (faults.some(({ kind }) => crashKinds.includes(kind)) &&
+      "a coordinator can crash before it stores a hint") ||
+    (ring.changedAt > 0 && "hints do not follow a ring change") ||
+    (marks.has("paxos-finished-for-another") && "a repeated Paxos proposal leaves no hints");
+  return cause ? `${cause}, and no repair completes after the last fault` : undefined;
+}
+
+const explainLocalCommit = ({ world, marks }: RunConditions): string | undefined =>
+  marks.has("paxos-finished-for-another") && getTracker(world).setup.cluster.dataCentres.length > 1
+    ? "a proposal repeated at LOCAL_SERIAL is committed in one data center only"
+    : undefined;
+
+export function explainUnavailability(run: RunConditions): string | undefined {
+  const { config, cluster } = getTracker(run.world).setup;
+  const { length } = cluster.dataCentres;
+  const { total } = computeQuorum(toPlainLevel(config.strongReads), config.copies, length, 0);
+  return total > config.copies * length
+    ? `there are too few replicas for reads at ${config.strongReads}`
+    : explainDiskBacklog(run);
+}
+
+export const explainPendingReplay = (run: RunConditions): string | undefined =>
+  run.settle < computeReplayTime(getConfig(run)) + boundClockSkew(run.faults)
+    ? "the run ends before the batch log must have been replayed"
+    : explainDiskBacklog(run);

@@ -1,0 +1,33 @@
+import { counted } from "../../../sim/parts/counted.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { FinalProperty } from "../../property.ts";
+
+export const cassandraBatchLogDrains: FinalProperty = {
+  kind: "final",
+  isOfAnyLoad: true,
+  name: "cassandra-batch-log-drains",
+  statement: "After all faults have healed, every unfinished logged batch is replayed.",
+  source: "Cassandra's manual, BATCH; BatchlogManager",
+
+  judge(world) {
+    const views = world.playing(node);
+    const checked = views.reduce(
+      (sum, { disk }) => sum + disk.filter(({ kind }) => kind === "logged").length,
+      0,
+    );
+    const stuck = views.find(({ state }) => state.batchLog.size > 0);
+    if (stuck !== undefined) {
+      return {
+        verdict: "broken",
+        checked,
+        reason: `${stuck.address} has not replayed ${counted(stuck.state.batchLog.size, "batch", "batches")}`,
+      };
+    }
+    if (checked === 0) return { verdict: "unknown", checked, reason: "no batch was logged" };
+    return {
+      verdict: "holds",
+      checked,
+      reason: `${counted(checked, "batch log entry", "batch log entries")} removed`,
+    };
+  },
+};

@@ -1,0 +1,137 @@
+/** Cassandra's guarantees for a whole run. The invariants check each request at its own consistency level. */
+
+import { isWrite, type Operation } from "../../sim/client/history.ts";
+import { explainDiskBacklog } from "../disk-backlog.ts";
+import type { Guarantee, RunConditions } from "../guarantee.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../histories/linearizable.ts";
+import { noLostUpdates } from "../histories/no-lost-updates.ts";
+import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
+import {
+  explainDivergence,
+  explainPendingReplay,
+  explainPlainWrites,
+  explainResurrection,
+  explainStaleReads,
+  explainTimestampOrder,
+  explainTtl,
+  explainUnavailability,
+  explainUnsafePaxos,
+  explainWeakFinalReads,
+} from "./exemptions.ts";
+import { cassandraBatchLogDrains } from "./finals/cassandra-batch-log-drains.ts";
+import { cassandraKeepsAcknowledged } from "./finals/cassandra-keeps-acknowledged.ts";
+import { cassandraNodesRecover } from "./finals/cassandra-nodes-recover.ts";
+import { cassandraReplicasConverge } from "./finals/cassandra-replicas-converge.ts";
+import { incrementsCountOnce } from "./histories/increments-count-once.ts";
+import { noStaleRowsInQueries } from "./histories/no-stale-rows-in-queries.ts";
+import { isConditionalWrite, restrictToSerial } from "./histories/serial-operations.ts";
+import { serialReadsSettle } from "./histories/serial-reads-settle.ts";
+
+const hasOperation =
+  (test: (operation: Operation) => boolean) =>
+  ({ history }: RunConditions): boolean =>
+    history.operations.some(test);
+
+function hasOnlyPlainIncrements({ history: { operations } }: RunConditions): boolean {
+  const writes = operations.filter(
+    (each) => each.kind === "update" || (isWrite(each) && each.key.includes("counter-")),
+  );
+  return (
+    writes.length > 0 &&
+    writes.every(
+      ({ kind, argument, key }) => kind === "update" && argument === 1 && key.includes("counter-"),
+    )
+  );
+}
+
+const serialScope =
+  "Conditional writes and SERIAL reads (LOCAL_SERIAL within one data center) of keys without plain writes or TTL, within gc_grace_seconds. All faults except disk loss; ring changes must be known within the ring delay.";
+
+const explainNotSerial = (run: RunConditions): string | undefined =>
+  explainPlainWrites(run) ?? explainTtl(run) ?? explainUnsafePaxos(run);
+
+export const cassandraGuarantees: readonly Guarantee[] = [
+  {
+    kind: "linearizability",
+    property: restrictToSerial(linearizable),
+    scope: serialScope,
+    exemption: explainNotSerial,
+  },
+  {
+    kind: "consistency",
+    property: restrictToSerial(serialReadsSettle),
+    scope: serialScope,
+    isRelevant: hasOperation(isConditionalWrite),
+    exemption: explainNotSerial,
+  },
+  {
+    kind: "durability",
+    property: cassandraKeepsAcknowledged,
+    scope:
+      "Every level except ANY, under all faults. Each disk lost after a write began may cost it one copy; a ring change without streaming may cost all.",
+  },
+  {
+    kind: "durability",
+    property: acknowledgedWritesSurvive,
+    scope:
+      "Rows without TTL, if the final reads overlap the surviving copies or replicas have converged. Writes closer together than the clock error may be reordered; deletes must reach all replicas within gc_grace_seconds.",
+    exemption: (run) =>
+      explainWeakFinalReads(run) ?? explainResurrection(run) ?? explainTimestampOrder(run),
+  },
+  {
+    kind: "durability",
+    property: noLostUpdates,
+    scope:
+      "Counters that are never deleted, if the final reads overlap the surviving copies or replicas have converged.",
+    isRelevant: hasOnlyPlainIncrements,
+    exemption: (run) =>
+      explainWeakFinalReads(run) ??
+      (hasOnlyPlainIncrements(run) ? undefined : explainUnsafePaxos(run)),
+  },
+  {
+    kind: "consistency",
+    property: incrementsCountOnce,
+    scope: "Counters, under all faults, if clients do not retry increments.",
+    isRelevant: hasOnlyPlainIncrements,
+    exemption: ({ history }) =>
+      history.operations.some(({ kind, attempt }) => kind === "update" && attempt > 0)
+        ? "a client retried an increment, which is not idempotent"
+        : undefined,
+  },
+  {
+    kind: "consistency",
+    property: noStaleRowsInQueries,
+    scope:
+      "Index queries at levels that overlap the writes, with exact clocks and an unchanged ring.",
+    isRelevant: hasOperation(({ kind }) => kind === "query"),
+    exemption: explainStaleReads,
+    covers: ["no-stale-reads"],
+  },
+  {
+    kind: "convergence",
+    property: cassandraReplicasConverge,
+    scope:
+      "All levels. With repair, under all faults. With hints alone, if no node crashes, no hint expires and the ring is unchanged.",
+    exemption: explainDivergence,
+  },
+  {
+    kind: "convergence",
+    property: cassandraBatchLogDrains,
+    scope: "Logged batches, under all faults. Batches are atomic but not isolated.",
+    isRelevant: hasOperation(({ kind }) => kind === "transact-write"),
+    exemption: explainPendingReplay,
+  },
+  {
+    kind: "recovery",
+    property: cassandraNodesRecover,
+    scope: "All levels, under all faults.",
+    exemption: explainDiskBacklog,
+  },
+  {
+    kind: "recovery",
+    property: recoversAfterHealing,
+    scope: "Every level that the replication factor can satisfy, under all faults.",
+    exemption: explainUnavailability,
+  },
+];

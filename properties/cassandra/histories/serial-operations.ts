@@ -1,0 +1,34 @@
+/** Cassandra orders the operations on a key only if every write to it is a lightweight transaction. */
+
+import { type History, isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
+import type { HistoryProperty } from "../../property.ts";
+
+export const isConditionalWrite = ({ kind, condition }: Operation): boolean =>
+  (kind === "put" || kind === "delete") && condition !== undefined;
+
+export function findPlainKeys({ operations }: History): ReadonlySet<string> {
+  const keys = new Set<string>();
+  for (const operation of operations) {
+    if (operation.outcome === "fail") continue;
+    if (isWrite(operation) && !isConditionalWrite(operation)) keys.add(operation.key);
+    for (const { key } of operation.parts ?? []) keys.add(key);
+  }
+  return keys;
+}
+
+/** Applies a check to the conditional writes and serial reads of keys that have no plain writes. */
+export const restrictToSerial = (property: HistoryProperty): HistoryProperty => ({
+  ...property,
+  judge(history) {
+    const plain = findPlainKeys(history);
+    const operations = history.operations
+      .filter((each) => !plain.has(each.key) && (isConditionalWrite(each) || isSerialRead(each)))
+      // The commit level of a conditional write does not affect serial reads.
+      .map((each): Operation => ({ ...each, promised: "linearizable" }));
+    return property.judge({ operations });
+  },
+});
+
+const isSerialRead = (read: Operation): boolean =>
+  read.kind === "get" &&
+  (read.consistency === "strong" ? isStrong(read) : read.consistency?.endsWith("SERIAL") === true);

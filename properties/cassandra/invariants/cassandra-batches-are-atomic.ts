@@ -1,0 +1,86 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import type { CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant } from "../../property.ts";
+import { latestStamp } from "../rules/later-write.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
+
+type LoggedBatch = Extract<CassandraRecord, { readonly kind: "logged" }>;
+
+export const cassandraBatchesAreAtomic: Invariant = {
+  kind: "invariant",
+  name: "cassandra-batches-are-atomic",
+  statement:
+    "A logged batch is in the batch log from before its first write until all of its writes are on disk.",
+  source: "Cassandra's manual, BATCH; BatchlogManager",
+  watches: [node],
+  onOccasion: true,
+
+  watch(world) {
+    const tracker = getTracker(world);
+    /** The batches that each node must still have in its log, by coordinator and call. */
+    const logs = new Map<Address, Map<string, LoggedBatch>>();
+    /** The number of writes that a node flushed for a batch. */
+    const flushed = new Map<string, number>();
+    let checked = 0;
+
+    function checkRemovals({ self, batchLog, setup }: NodeState): string | undefined {
+      const log = logs.get(self)!;
+      for (const [name, { from, writes, at }] of log) {
+        if (batchLog.has(name)) continue;
+        log.delete(name);
+        if (tracker.maxClock - at > setup.config.gcGrace) continue;
+        checked += 1;
+        const missing = writes.find(
+          ({ key, row }) => !tracker.getLog(key).isOnAnyDisk(latestStamp(row)),
+        );
+        if (missing !== undefined)
+          return `${self} removed a batch of ${from} from its log before any node had stored the write of ${missing.key}`;
+      }
+      return undefined;
+    }
+
+    function checkStart({ self, batches }: NodeState): string | undefined {
+      for (const [call, { log, parts, writes }] of batches) {
+        if (parts.length === 0) continue;
+        const lacking = log.find(
+          (address) => flushed.get(`${address} ${self} ${call}`) !== writes.length,
+        );
+        if (lacking !== undefined)
+          return `${self} began to apply a batch before ${lacking} had logged all of it`;
+      }
+      return undefined;
+    }
+
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const {
+          event,
+          who: { address, state },
+        } = tracker.observe(step);
+        if (event === undefined) {
+          if (tracker.hasLostData || !logs.has(address)) logs.set(address, new Map());
+          return checkRemovals(state);
+        }
+        if (event.kind === "message") {
+          const { kind } = event.message;
+          return kind === "ask" || kind === "batch-logged" ? checkStart(state) : undefined;
+        }
+        if (event.kind === "timer")
+          return event.timer === "replay-batches" ? checkRemovals(state) : undefined;
+        if (event.kind !== "persisted") return undefined;
+        const { record } = event;
+        if (record.kind === "logged") {
+          const name = `${record.from} ${record.call}`;
+          logs.get(address)!.set(name, record);
+          flushed.set(`${address} ${name}`, record.writes.length);
+        }
+        return record.kind === "unlogged" ? checkRemovals(state) : undefined;
+      },
+    };
+  },
+};

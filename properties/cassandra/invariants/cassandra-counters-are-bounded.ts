@@ -1,0 +1,81 @@
+import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { Share } from "../../../sim/systems/cassandra/rows.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant, Move } from "../../property.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
+
+/** A client's retry counts as another increment. Counters that were deleted, overwritten or decremented have no such bounds. */
+export const cassandraCountersAreBounded: Invariant = {
+  kind: "invariant",
+  name: "cassandra-counters-are-bounded",
+  statement:
+    "A counter read includes every acknowledged increment whose quorum it overlaps, and no increment twice.",
+  source: "Cassandra's manual, counters",
+  watches: [node],
+  onOccasion: true,
+
+  watch(world) {
+    const tracker = getTracker(world);
+    const requested = new Map<string, number>();
+    const unbounded = new Set<string>();
+    const clocks = new Map<string, number>();
+    let checked = 0;
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const move = tracker.observe(step);
+        const { who } = move;
+        const reused = requested.size === 0 ? undefined : checkShareClocks(move, clocks);
+        if (reused !== undefined) return reused;
+        if (tracker.begun?.request.kind === "update") {
+          const { key } = tracker.begun;
+          const { add } = tracker.begun.request;
+          requested.set(key, (requested.get(key) ?? 0) + add);
+          if (add < 0 || !Number.isInteger(add)) unbounded.add(key);
+        }
+        for (const { tracked, response } of tracker.completed) {
+          const { request, key, confirmations } = tracked;
+          const max = requested.get(key);
+          if (request.kind !== "get" || max === undefined) continue;
+          if (unbounded.has(key) || tracker.getLog(key).mutations.length > 0) continue;
+          checked += 1;
+          const min = confirmations
+            .filter((each) => tracker.mustSee(tracked, each, who.state))
+            .reduce((sum, { added }) => sum + added, 0);
+          const value = Number(response.value ?? 0);
+          if (value >= min && value <= max) continue;
+          return `${who.address} returned ${value} for ${key}, expected at least ${min} (acknowledged) and at most ${max} (requested)`;
+        }
+        return undefined;
+      },
+    };
+  },
+};
+
+/** Replicas keep the share with the highest clock, so an increment that raises no clock is lost. */
+function checkShareClocks(
+  { event, effects, who }: Move<NodeState, CassandraMessage, CassandraRecord>,
+  clocks: Map<string, number>,
+): string | undefined {
+  if (event?.kind !== "message" || event.message.kind !== "count") return undefined;
+  for (const effect of effects) {
+    const write =
+      effect.kind === "send"
+        ? effect.message
+        : effect.kind === "persist"
+          ? effect.record
+          : undefined;
+    if (write?.kind !== "write" && write?.kind !== "row") continue;
+    const raised = Object.entries<Share>(write.row.cells[0]?.shares ?? {}).filter(
+      ([id, { clock }]) => clock > (clocks.get(`${write.key} ${id}`) ?? 0),
+    );
+    for (const [id, { clock }] of raised) clocks.set(`${write.key} ${id}`, clock);
+    return raised.length > 0
+      ? undefined
+      : `${who.address} reused a share clock for an increment of ${write.key}, so one increment will be lost`;
+  }
+  return undefined;
+}

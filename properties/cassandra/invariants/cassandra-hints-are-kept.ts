@@ -1,0 +1,100 @@
+import type { Address } from "../../../sim/kernel/role.ts";
+import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import { noRow } from "../../../sim/systems/cassandra/rows.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant, Move } from "../../property.ts";
+import { latestStamp } from "../rules/later-write.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
+
+interface OwedHint {
+  readonly to: Address;
+  readonly key: string;
+  readonly timestamp: number;
+  /** Hints for one row are merged and expire together, counted from the first. */
+  readonly since: number;
+}
+
+export const cassandraHintsAreKept: Invariant = {
+  kind: "invariant",
+  name: "cassandra-hints-are-kept",
+  statement:
+    "A node keeps a hint until its target has flushed the write, and never delivers it after gc_grace_seconds.",
+  source: "Cassandra's manual, hints",
+  watches: [node],
+  onOccasion: true,
+
+  watch(world) {
+    const tracker = getTracker(world);
+    /** By the node that holds the hint, then by target and key. */
+    const owed = new Map<Address, Map<string, OwedHint>>();
+    let checked = 0;
+
+    function checkHint({ self, hints, setup }: NodeState, name: string): string | undefined {
+      const hint = owed.get(self)!.get(name);
+      if (hint === undefined) return undefined;
+      checked += 1;
+      const { to, key, timestamp, since } = hint;
+      if (latestStamp(hints.get(to)?.get(key)?.row ?? noRow) >= timestamp) return undefined;
+      owed.get(self)!.delete(name);
+      const log = tracker.getLog(key);
+      // A tombstone replaces a counter regardless of timestamps.
+      if (log.hasStored(to, timestamp) || (log.isCounter && log.mutations.length > 0))
+        return undefined;
+      if (tracker.maxClock - since > setup.config.gcGrace) return undefined;
+      return `${self} dropped its hint for ${key} before ${to} had stored the write with timestamp ${timestamp}`;
+    }
+
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const move = tracker.observe(step);
+        const { event, who } = move;
+        if (event?.kind === "message") return undefined;
+        const { address, state } = who;
+        if (event?.kind === "persisted") {
+          const { record } = event;
+          if (record.kind !== "kept" && record.kind !== "delivered") return undefined;
+          const { to, key, row } = record;
+          const name = `${to} ${key}`;
+          if (record.kind === "kept") {
+            const hints = owed.get(address)!;
+            const timestamp = Math.max(
+              latestStamp(row),
+              hints.get(name)?.timestamp ?? Number.NEGATIVE_INFINITY,
+            );
+            hints.set(name, {
+              to,
+              key,
+              timestamp,
+              since: state.hints.get(to)?.get(key)?.since ?? record.at,
+            });
+          }
+          return checkHint(state, name);
+        }
+        if (event !== undefined && !(event.kind === "timer" && event.timer === "hints"))
+          return undefined;
+        if (tracker.hasLostData || !owed.has(address)) owed.set(address, new Map());
+        let error = findExpiredDelivery(move);
+        for (const name of owed.get(address)!.keys()) error ??= checkHint(state, name);
+        return error;
+      },
+    };
+  },
+};
+
+function findExpiredDelivery({
+  who: { state, clock },
+  effects,
+}: Move<NodeState, CassandraMessage, CassandraRecord>): string | undefined {
+  for (const effect of effects) {
+    if (effect.kind !== "send" || effect.message.kind !== "hint") continue;
+    const { key } = effect.message;
+    const since = state.hints.get(effect.to)?.get(key)?.since ?? clock;
+    if (clock - since > state.setup.config.gcGrace)
+      return `${state.self} sent ${effect.to} an expired hint for ${key}, which could undo a delete`;
+  }
+  return undefined;
+}

@@ -1,0 +1,148 @@
+import type { Page, Query } from "../../../sim/client/operation.ts";
+import { placeOf } from "../../../sim/parts/hash-ring.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant, RoleView } from "../../property.ts";
+import {
+  type ClusterTracker,
+  getTracker,
+  type TrackedRequest,
+} from "../tracking/cluster-tracker.ts";
+import type { Mutation } from "../tracking/key-log.ts";
+import { checkResult, findRequired } from "../tracking/read-rules.ts";
+
+export const cassandraQueriesSeeAcknowledged: Invariant = {
+  kind: "invariant",
+  name: "cassandra-queries-see-acknowledged",
+  statement:
+    "An index query returns matching rows in token order, and reflects every acknowledged write whose quorum it overlaps.",
+  source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",
+  watches: [node],
+  onOccasion: true,
+
+  watch(world) {
+    const tracker = getTracker(world);
+    /** By "column=value": the keys that have ever had that value. */
+    const index = new Map<string, Set<string>>();
+    let checked = 0;
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const { who } = tracker.observe(step);
+        for (const { key, attributes } of tracker.created) {
+          for (const column in attributes) {
+            const term = `${column}=${attributes[column]}`;
+            index.set(term, (index.get(term) ?? new Set<string>()).add(key));
+          }
+        }
+        for (const {
+          tracked,
+          response: { page },
+        } of tracker.completed) {
+          const { request: query } = tracked;
+          if (query.kind !== "query" || page === undefined) continue;
+          checked += 1;
+          const term = `${query.index}=${query.key}`;
+          const result = {
+            tracker,
+            tracked,
+            who,
+            query,
+            page,
+            candidates: index.get(term) ?? new Set<string>(),
+          };
+          const error = checkReturnedRows(result) ?? checkOmittedRows(result);
+          if (error !== undefined) return `query r${query.request} for ${term}: ${error}`;
+        }
+        return undefined;
+      },
+    };
+  },
+};
+
+interface QueryResult {
+  readonly tracker: ClusterTracker;
+  readonly tracked: TrackedRequest;
+  readonly who: RoleView<NodeState, unknown>;
+  readonly query: Query;
+  readonly page: Page;
+  readonly candidates: ReadonlySet<string>;
+}
+
+function checkReturnedRows({
+  tracker,
+  tracked,
+  who,
+  query,
+  page,
+  candidates,
+}: QueryResult): string | undefined {
+  if (query.limit !== undefined && page.items.length > query.limit)
+    return `the page exceeds the limit of ${query.limit}`;
+  let previous = query.startAfter;
+  for (const { of, value } of page.items) {
+    const key = tablePrefix(query) + of!.key;
+    if (previous !== undefined && !isAfter(key, previous))
+      return `${key} does not follow ${previous} in token order`;
+    previous = key;
+    const { confirmations, mutations, isCounter } = tracker.getLog(key);
+    if (isCounter) continue;
+    const error = checkResult(
+      tracker,
+      who,
+      key,
+      value,
+      findRequired(tracker, tracked, confirmations, who.state),
+    );
+    if (error !== undefined) return error;
+    // The column may come from another write if this one omitted it or has the same timestamp.
+    const source = mutations.findLast(
+      (each) =>
+        each.value === value &&
+        (each.attributes?.[query.index!] === undefined ||
+          matches(each, query) ||
+          mutations.some((other) => other.timestamp === each.timestamp && matches(other, query))),
+    );
+    if (source === undefined || !candidates.has(key))
+      return `${key} was returned but does not match`;
+  }
+  return undefined;
+}
+
+function checkOmittedRows({
+  tracker,
+  tracked,
+  who,
+  query,
+  page,
+  candidates,
+}: QueryResult): string | undefined {
+  const prefix = tablePrefix(query);
+  const returned = new Set(page.items.map(({ of }) => prefix + of!.key));
+  for (const key of candidates) {
+    if (returned.has(key) || !key.startsWith(prefix)) continue;
+    const { confirmations, mutations } = tracker.getLog(key);
+    const required = findRequired(tracker, tracked, confirmations, who.state);
+    if (required === undefined) continue;
+    const replacement = mutations.findLast(
+      (each) =>
+        each.timestamp >= required.timestamp &&
+        (!matches(each, query) || each.removedAt <= tracker.maxClock),
+    );
+    if (replacement !== undefined) continue;
+    if (query.startAfter !== undefined && !isAfter(key, query.startAfter)) continue;
+    if (page.last !== undefined && isAfter(key, page.last)) continue;
+    return `${who.address} omitted ${key}, although a matching write was ${required.by} before the query began`;
+  }
+  return undefined;
+}
+
+const tablePrefix = ({ table }: Query): string => (table === undefined ? "" : `${table}/`);
+
+const matches = ({ attributes }: Mutation, { index, key }: Query): boolean =>
+  String(attributes?.[index!]) === key;
+
+const isAfter = (key: string, other: string): boolean =>
+  placeOf(key) === placeOf(other) ? key > other : placeOf(key) > placeOf(other);

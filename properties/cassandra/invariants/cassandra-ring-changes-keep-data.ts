@@ -1,0 +1,37 @@
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { Invariant } from "../../property.ts";
+import { checkCopyCounts } from "../finals/cassandra-keeps-acknowledged.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
+
+/** Checked when the ring changes, before repair or a later write can hide a streaming bug. */
+export const cassandraRingChangesKeepData: Invariant = {
+  kind: "invariant",
+  name: "cassandra-ring-changes-keep-data",
+  statement:
+    "When a node finishes joining or leaving, every acknowledged write is on enough of the new replicas.",
+  source: "Cassandra's manual, topology changes",
+  watches: [node],
+  concerns: (first) => first.by(node)!.who.state.setup.cluster.joining.length > 0,
+  onOccasion: true,
+
+  watch(world) {
+    const tracker = getTracker(world);
+    let checked = 0;
+    let ring = "";
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const { who } = tracker.observe(step);
+        if (ring === tracker.ring.ring) return undefined;
+        ring = tracker.ring.ring;
+        const finding = checkCopyCounts(world);
+        checked += finding.checked;
+        return finding.verdict === "broken"
+          ? `after ${who.address} changed the ring, ${finding.reason}`
+          : undefined;
+      },
+    };
+  },
+};

@@ -1,0 +1,49 @@
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import { isDown } from "../../../sim/systems/cassandra/state.ts";
+import type { Invariant } from "../../property.ts";
+import { satisfiesLevel } from "../tracking/read-rules.ts";
+import { qualifyKey, resolveLevel } from "../tracking/request-terms.ts";
+
+export const cassandraUnavailableIsJustified: Invariant = {
+  kind: "invariant",
+  name: "cassandra-unavailable-is-justified",
+  statement:
+    "A coordinator rejects a plain read or write as unavailable only if it sees too few live replicas for the level.",
+  source: "Cassandra's manual, consistency levels",
+  watches: [node],
+  onOccasion: true,
+
+  watch() {
+    let checked = 0;
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const { event, effects, who } = step.by(node)!;
+        if (event?.kind !== "message" || event.message.kind !== "ask") return undefined;
+        const isUnavailable = effects.some(
+          (effect) =>
+            effect.kind === "send" &&
+            effect.message.kind === "rejected" &&
+            effect.message.reason === "unavailable",
+        );
+        const { request } = event.message;
+        const isPlain =
+          request.kind === "get" ||
+          ((request.kind === "put" || request.kind === "delete" || request.kind === "update") &&
+            request.condition === undefined);
+        if (!isUnavailable || !isPlain) return undefined;
+        const { state } = who;
+        const level = resolveLevel(request.consistency, state.setup.config);
+        if (level === "SERIAL" || level === "LOCAL_SERIAL") return undefined;
+        checked += 1;
+        const key = qualifyKey(request);
+        const live = replicasOf(state, key).filter((address) => !isDown(state, address));
+        if (live.length === 0 || !satisfiesLevel(live, level, state)) return undefined;
+        return `${who.address} rejected a ${request.kind} of ${key} at ${level} although it considers ${live.join(", ")} alive`;
+      },
+    };
+  },
+};

@@ -1,0 +1,296 @@
+/** Follows requests, disks and the ring once per run, on behalf of all Cassandra invariants. */
+
+import type { Done, Request, RequestId, Response } from "../../../sim/client/operation.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import type { WriteLevel } from "../../../sim/systems/cassandra/levels.ts";
+import type {
+  Ask,
+  CassandraMessage,
+  CassandraRecord,
+} from "../../../sim/systems/cassandra/messages.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { Proposal } from "../../../sim/systems/cassandra/paxos/proposal.ts";
+import { replicasOf } from "../../../sim/systems/cassandra/placement.ts";
+import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import type {
+  NodeSetup,
+  NodeState,
+  PaxosCall,
+  ReadCall,
+} from "../../../sim/systems/cassandra/state.ts";
+import { DiskLosses } from "../../disk-losses.ts";
+import { nowOnDisk } from "../../now-on-disk.ts";
+import type { Move, Step, World } from "../../property.ts";
+import { computeQuorum, countOverlap, type Quorum } from "../rules/enough-copies.ts";
+import { latestStamp } from "../rules/later-write.ts";
+import {
+  type Confirmation,
+  isWrittenBy,
+  KeyLog,
+  type LossCounts,
+  type Mutation,
+} from "./key-log.ts";
+import {
+  listMutations,
+  listRows,
+  qualifyKey,
+  resolveLevel,
+  toPlainLevel,
+} from "./request-terms.ts";
+import { RingTracker, type RingView } from "./ring-tracker.ts";
+
+type NodeMove = Move<NodeState, CassandraMessage, CassandraRecord>;
+
+/** A request as of the step in which its coordinator received it. */
+export interface TrackedRequest extends LossCounts, RingView {
+  readonly request: Request;
+  readonly key: string;
+  readonly level: WriteLevel;
+  readonly isSerial: boolean;
+  readonly quorum: Quorum;
+  readonly step: number;
+  readonly knowsRing: boolean;
+  readonly confirmations: readonly Confirmation[];
+  /** The coordinator's state for a plain read that needs other nodes. */
+  readonly read: ReadCall | undefined;
+  mutations: readonly Mutation[];
+}
+
+interface CompletedRequest {
+  readonly tracked: TrackedRequest;
+  readonly response: Done;
+}
+
+const none: readonly never[] = [];
+const trackers = new WeakMap<World, ClusterTracker>();
+
+export function getTracker(world: World): ClusterTracker {
+  const tracker = trackers.get(world) ?? new ClusterTracker(world);
+  trackers.set(world, tracker);
+  return tracker;
+}
+
+export class ClusterTracker {
+  readonly losses = new DiskLosses();
+  readonly ring = new RingTracker();
+  readonly keys = new Map<string, KeyLog>();
+  /** The kinds of quorum that Paxos rounds have used: "all", or a data center. */
+  readonly serialQuorums = new Set<string>();
+  /** Known from the first step on. */
+  setup!: NodeSetup;
+  /** The latest time that any node's clock has shown. */
+  maxClock = 0;
+  /** Whether a write or a Paxos round has relied on an outdated ring. */
+  hasUsedStaleRing = false;
+
+  // These fields describe the current step.
+  hasLostData = false;
+  begun: TrackedRequest | undefined;
+  created: readonly Mutation[] = none;
+  completed: readonly CompletedRequest[] = none;
+  /** The Paxos round whose coordinator made a proposal. */
+  proposed: PaxosCall | undefined;
+
+  private readonly pending = new Map<Address, Map<RequestId, TrackedRequest>>();
+  private readonly quorums = new Map<string, Quorum>();
+  private step = -1;
+  private lastActor: unknown;
+  private readonly world: World;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  /** Every invariant calls this first; only the first call for a step does any work. */
+  observe(step: Step): NodeMove {
+    const move = step.by(node)!;
+    if (step.number === this.step && step.who === this.lastActor) return move;
+    this.step = step.number;
+    this.lastActor = step.who;
+    this.begun = this.proposed = undefined;
+    this.created = this.completed = none;
+    const { event, who } = move;
+    this.setup ??= who.state.setup;
+    this.maxClock = Math.max(this.maxClock, event?.at ?? who.clock);
+    this.hasLostData = this.losses.observe(move);
+    this.ring.observe(move, this.hasLostData, this.world.now);
+    if (event === undefined) this.pending.set(who.address, new Map());
+    if (event?.kind !== "message")
+      for (const record of nowOnDisk(move)) this.store(who.address, record);
+    else if (event.message.kind === "ask") this.begin(move, event.message);
+    this.followEffects(move);
+    return move;
+  }
+
+  getLog(key: string): KeyLog {
+    let log = this.keys.get(key);
+    if (log === undefined) this.keys.set(key, (log = new KeyLog()));
+    return log;
+  }
+
+  listReplicas(key: string): readonly Address[] {
+    return replicasOf({ setup: this.setup, ring: this.ring.ring }, key);
+  }
+
+  /** An upper bound on the copies of a write that may have been destroyed since it began. */
+  countLostCopies({ diskLosses, unsafeChanges }: LossCounts): number {
+    if (unsafeChanges !== this.ring.unsafeChanges) return Number.POSITIVE_INFINITY;
+    return this.losses.countMachinesSince(diskLosses);
+  }
+
+  /** Whether a read that completes now must have contacted a replica that still has the confirmed write. */
+  mustSee(read: TrackedRequest, confirmation: Confirmation, state: NodeState): boolean {
+    if (!read.knowsRing || confirmation.step >= read.step) return false;
+    // Each Paxos round looks up the ring again, and a pending replica may vote in place of a current one.
+    if (read.isSerial && state.ring !== read.ring) return false;
+    const hasPendingVoter =
+      read.isSerial && (read.nextRing !== read.ring || state.nextRing !== read.ring);
+    const overlap = countOverlap(read.quorum, confirmation.quorum, state.setup.config.copies);
+    return overlap - (hasPendingVoter ? 1 : 0) > this.countLostCopies(confirmation);
+  }
+
+  /** Whether a tombstone may have replaced this write and then been purged after `gc_grace_seconds`. */
+  mayBePurged(key: string, timestamp: number, { gcGrace }: Config): boolean {
+    return this.getLog(key).wasRemovedBy(timestamp, this.maxClock - gcGrace);
+  }
+
+  confirm(tracked: TrackedRequest, key: string, timestamp: number, added = 0): void {
+    const { request, quorum, diskLosses, unsafeChanges } = tracked;
+    const by = request.kind === "get" || request.kind === "query" ? "read" : "acknowledged";
+    this.getLog(key).confirm({
+      quorum,
+      diskLosses,
+      unsafeChanges,
+      by,
+      timestamp,
+      added,
+      step: this.step,
+    });
+  }
+
+  private store(address: Address, record: CassandraRecord): void {
+    if (record.kind === "kept") {
+      const log = this.getLog(record.key);
+      log.latestHint = Math.max(log.latestHint, latestStamp(record.row));
+    }
+    for (const { key, row } of listRows(record)) {
+      const log = this.getLog(key);
+      const timestamp = latestStamp(row);
+      if (!log.hasStored(address, timestamp)) log.stored.set(address, timestamp);
+    }
+  }
+
+  private begin({ who, effects }: NodeMove, { request, stamp }: Ask): void {
+    for (const effect of effects) {
+      if (effect.kind === "mark" && effect.name === "copy-ignored") return;
+      if (effect.kind === "send" && effect.message.kind === "rejected") return;
+    }
+    const { state } = who;
+    const { config } = state.setup;
+    const named = resolveLevel("consistency" in request ? request.consistency : undefined, config);
+    const level = toPlainLevel(named);
+    const isSerial = level !== named || ("condition" in request && request.condition !== undefined);
+    if (isSerial) {
+      const isLocal = (level === named ? config.serialWrites : named) === "LOCAL_SERIAL";
+      this.serialQuorums.add(isLocal ? state.setup.cluster.places[who.address]!.dataCentre : "all");
+    }
+    const key = qualifyKey(request);
+    if (request.kind === "update") this.getLog(key).isCounter = true;
+    else if (!isSerial)
+      this.create(listMutations(request, stamp ?? state.clock.last, who.clock, config));
+    this.begun = {
+      request,
+      key,
+      level,
+      isSerial,
+      quorum: this.getQuorum(level, state),
+      step: this.step,
+      ring: state.ring,
+      nextRing: state.nextRing,
+      knowsRing: state.ring === this.ring.ring,
+      diskLosses: this.losses.count,
+      unsafeChanges: this.ring.unsafeChanges,
+      confirmations: this.keys.get(key)?.confirmations ?? none,
+      read: state.reads.get(state.calls),
+      mutations: this.created,
+    };
+    this.pending.get(who.address)!.set(request.request, this.begun);
+  }
+
+  private create(mutations: readonly Mutation[]): void {
+    this.created = mutations;
+    for (const mutation of mutations) this.getLog(mutation.key).mutations.push(mutation);
+  }
+
+  private getQuorum(level: WriteLevel, { self, setup: { cluster, config } }: NodeState): Quorum {
+    const local = cluster.dataCentres.indexOf(cluster.places[self]!.dataCentre);
+    const name = local === 0 ? level : `${level} ${local}`;
+    let quorum = this.quorums.get(name);
+    if (quorum === undefined) {
+      quorum = computeQuorum(level, config.copies, cluster.dataCentres.length, local);
+      this.quorums.set(name, quorum);
+    }
+    return quorum;
+  }
+
+  private followEffects({ who, effects }: NodeMove): void {
+    for (const effect of effects) {
+      if (effect.kind === "persist" && effect.record.kind === "accepted") {
+        const { to, call } = effect.record.tell;
+        if (to === who.address) this.propose(who, call, effect.record.proposal);
+      }
+      if (effect.kind !== "send") continue;
+      const { message, to } = effect;
+      if (message.kind === "propose") this.propose(who, message.call, message.proposal);
+      else if (
+        message.kind === "done" ||
+        message.kind === "failed" ||
+        message.kind === "rejected"
+      ) {
+        // Nodes also respond to one another, for counters and batches.
+        if (!(to in who.state.setup.cluster.places)) this.complete(who.address, message);
+      }
+    }
+  }
+
+  private propose(
+    { state, address, clock }: NodeMove["who"],
+    call: number,
+    { row }: Proposal,
+  ): void {
+    const paxos = state.paxos.get(call);
+    if (this.proposed !== undefined || paxos === undefined) return;
+    this.proposed = paxos;
+    if (row === undefined) return;
+    const timestamp = latestStamp(row);
+    if (paxos.isOthers) {
+      // An unfinished proposal is repeated with the timestamp of the new ballot.
+      const original = this.getLog(paxos.key).mutations.findLast((each) =>
+        row.tombstone === undefined
+          ? row.cells.every((cell) => isWrittenBy(cell, each))
+          : each.value === undefined && each.removedAt === row.tombstone.since,
+      );
+      if (original !== undefined) this.create([{ ...original, timestamp }]);
+      return;
+    }
+    this.create(listMutations(paxos.request, timestamp, clock, state.setup.config));
+    const tracked = this.pending.get(address)!.get(paxos.request.request);
+    if (tracked !== undefined) tracked.mutations = this.created;
+  }
+
+  private complete(coordinator: Address, response: Response): void {
+    const pending = this.pending.get(coordinator)!;
+    const tracked = pending.get(response.request);
+    if (tracked === undefined) return;
+    pending.delete(response.request);
+    const { request, key, mutations, isSerial } = tracked;
+    const isCurrent = this.ring.isCurrent(tracked);
+    if (!isCurrent && (isSerial || request.kind !== "get")) this.hasUsedStaleRing = true;
+    if (response.kind !== "done") return;
+    this.completed = [...this.completed, { tracked, response }];
+    if (!isCurrent) return;
+    for (const mutation of mutations) this.confirm(tracked, mutation.key, mutation.timestamp);
+    if (request.kind === "update")
+      this.confirm(tracked, key, Number.NEGATIVE_INFINITY, request.add);
+  }
+}

@@ -1,0 +1,33 @@
+/** Helpers for stores that order writes by wall-clock timestamps. */
+
+import type { History, Operation } from "../sim/client/history.ts";
+import type { FaultSpec } from "../sim/faults/schedule.ts";
+import type { SimTime } from "../sim/kernel/time.ts";
+import { lostInParts } from "./histories/acknowledged-writes-survive.ts";
+
+/** An upper bound, in µs, on how far the faults move any two clocks apart. */
+export function boundClockSkew(faults: readonly FaultSpec[]): number {
+  let skew = 0;
+  for (const fault of faults) {
+    if (fault.kind === "clock-jump" || fault.kind === "clock-offset") skew += Math.abs(fault.by);
+    else if (fault.kind === "clock-drift")
+      skew += Math.ceil((Math.abs(fault.partsPerMillion) * (fault.until - fault.from)) / 1e6);
+  }
+  return skew;
+}
+
+/** A write whose timestamp is ahead by `skew` behaves as if it had completed that much later. */
+export const delayCompletion = (write: Operation, skew: number): Operation =>
+  write.completed === undefined
+    ? write
+    : { ...write, completed: (write.completed + skew) as SimTime };
+
+/** Whether writes are lost in the history, but none after `relax` has allowed for documented behavior. */
+export const isLossExplainedBy = (
+  history: History,
+  relax: (write: Operation) => Operation,
+): boolean =>
+  lostInParts(history).length > 0 &&
+  lostInParts({
+    operations: history.operations.map((each) => (each.kind === "get" ? each : relax(each))),
+  }).length === 0;

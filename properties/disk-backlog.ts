@@ -1,0 +1,60 @@
+/** A slow disk keeps working through its queue after the fault has ended, which delays recovery. */
+
+import type { Address, AnyRole } from "../sim/kernel/role.ts";
+import { ms } from "../sim/kernel/time.ts";
+import type { RunConditions } from "./guarantee.ts";
+import type { World } from "./property.ts";
+import type { Recorder } from "./system-checks.ts";
+
+interface Backlog {
+  /** The last record that each role queued while a disk was slow, until it is flushed. */
+  readonly waiting: Map<Address, unknown>;
+  drainedAt: number;
+}
+
+const backlogs = new WeakMap<World, Backlog>();
+
+/** Recovery times leave this much margin. */
+const tolerated = ms(100);
+
+export function recordDiskBacklog(role: AnyRole): Recorder {
+  const backlog: Backlog = { waiting: new Map(), drainedAt: 0 };
+  const { waiting } = backlog;
+  let slowDisks = 0;
+  return {
+    measures: () => ({}),
+    observer: {
+      onFault({ name }, phase) {
+        if (name === "slow-disk") slowDisks += phase === "begin" ? 1 : -1;
+      },
+      onStep(step, world) {
+        const move = slowDisks === 0 && waiting.size === 0 ? undefined : step.by(role);
+        if (move === undefined) return;
+        const {
+          event,
+          effects,
+          who: { address },
+        } = move;
+        if (
+          event === undefined ||
+          (event.kind === "persisted" && event.record === waiting.get(address))
+        ) {
+          waiting.delete(address);
+          backlog.drainedAt = world.now;
+        }
+        if (slowDisks === 0) return;
+        for (const effect of effects)
+          if (effect.kind === "persist") waiting.set(address, effect.record);
+        backlogs.set(world, backlog);
+      },
+    },
+  };
+}
+
+/** An exemption for systems that use `recordDiskBacklog`. */
+export function explainDiskBacklog({ world, loadEnds }: RunConditions): string | undefined {
+  const backlog = backlogs.get(world);
+  const isLate =
+    backlog !== undefined && (backlog.waiting.size > 0 || backlog.drainedAt > loadEnds + tolerated);
+  return isLate ? "a slow disk still had a backlog after the workload ended" : undefined;
+}

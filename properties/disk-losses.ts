@@ -1,0 +1,32 @@
+/** Detects restarts that lost flushed records (a wipe or a lying disk), for roles whose disks only grow. */
+
+import type { Address } from "../sim/kernel/role.ts";
+import type { Move } from "./property.ts";
+
+export class DiskLosses {
+  private readonly flushed = new Map<Address, number>();
+  private readonly losses: Address[] = [];
+
+  get count(): number {
+    return this.losses.length;
+  }
+
+  countFlushed(address: Address): number {
+    return this.flushed.get(address) ?? 0;
+  }
+
+  /** Call with every step. Returns true if this step is a restart that lost records. */
+  observe({ event, who }: Move<unknown, unknown, unknown>): boolean {
+    if (event !== undefined && event.kind !== "persisted") return false;
+    const flushed = this.countFlushed(who.address);
+    this.flushed.set(who.address, event === undefined ? who.disk.length : flushed + 1);
+    const isLoss = event === undefined && who.disk.length < flushed;
+    if (isLoss) this.losses.push(who.address);
+    return isLoss;
+  }
+
+  /** The number of distinct machines that lost records since `count` had the given value. */
+  countMachinesSince(count: number): number {
+    return count === this.losses.length ? 0 : new Set(this.losses.slice(count)).size;
+  }
+}

@@ -1,0 +1,142 @@
+/** Why Dynamo does not give a guarantee in a run. Each function returns undefined if its reason does not apply. */
+
+import { node } from "../../sim/systems/dynamo/node.ts";
+import type { NodeSetup } from "../../sim/systems/dynamo/state.ts";
+import type { Version } from "../../sim/systems/dynamo/versions.ts";
+import { boundClockSkew, delayCompletion, isLossExplainedBy } from "../clock-skew.ts";
+import { explainDiskBacklog } from "../disk-backlog.ts";
+import type { RunConditions } from "../guarantee.ts";
+import { isSameVersion } from "./rules/replaces.ts";
+import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";
+
+export const getSetup = ({ world }: RunConditions): NodeSetup =>
+  world.playing(node)[0]!.state.setup;
+
+const countWiped = ({ faults }: RunConditions): number =>
+  new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? [fault.machine] : []))).size;
+
+const explainLyingDisk = ({ faults }: RunConditions): string | undefined =>
+  faults.some((fault) => fault.kind === "lost-unsynced-writes" && fault.confirmedToo)
+    ? "a disk that loses flushed writes makes its machine reuse version numbers"
+    : undefined;
+
+/** The time before the final reads in which the ring was known, hints were delivered and nothing failed. */
+function computeIdleTime(run: RunConditions): number {
+  const { config, machines } = getSetup(run);
+  if (explainDiskBacklog(run) !== undefined) return Number.NEGATIVE_INFINITY;
+  const idle = run.settle - dynamoTiming(run.settings).recovery;
+  if (!run.marks.has("ring-joined")) return idle;
+  const late = Math.max(0, config.joinAfter + boundClockSkew(run.faults) - run.loadEnds);
+  return idle - late - computeGossipTime(config, machines.length);
+}
+
+export const explainUnsettledRing = (run: RunConditions): string | undefined =>
+  run.marks.has("ring-joined") && computeIdleTime(run) < 0
+    ? "the run ends before gossip must have spread the new ring"
+    : explainDiskBacklog(run);
+
+export function explainDivergence(run: RunConditions): string | undefined {
+  const { config, machines } = getSetup(run);
+  const mayCrash = run.faults.some(({ kind }) =>
+    ["crash", "restart", "wipe", "zone-outage"].includes(kind),
+  );
+  if (
+    !mayCrash &&
+    !run.marks.has("peer-failed") &&
+    !run.marks.has("ring-joined") &&
+    computeIdleTime(run) >= 0
+  )
+    return undefined;
+  if (!config.antiEntropy && config.copies > 1)
+    return "without anti-entropy, a replica that missed a write may never get it";
+  const needed = config.copies > 1 ? computeAntiEntropyTime(config, machines.length) : 0;
+  return computeIdleTime(run) < needed
+    ? "the run ends before anti-entropy must have compared all replicas"
+    : explainLyingDisk(run);
+}
+
+/** A stand-in or a handoff may leave two of a write's W copies on one machine. */
+function countSurvivingCopies(run: RunConditions): number {
+  const { config, machines } = getSetup(run);
+  const mayMerge =
+    run.marks.has("ring-joined") ||
+    (run.marks.has("hint-kept") && machines.length > config.copies && config.writes > 2);
+  return (mayMerge ? 1 : config.writes) - countWiped(run);
+}
+
+export function explainWeakFinalReads(run: RunConditions): string | undefined {
+  const { reads, copies } = getSetup(run).config;
+  const surviving = countSurvivingCopies(run);
+  if (surviving <= 0) return "every disk that held a write may have been lost";
+  const areHintsDelivered =
+    computeIdleTime(run) >= 0 || !(run.marks.has("hint-kept") || run.marks.has("ring-joined"));
+  if (surviving + reads > copies && areHintsDelivered) return explainLyingDisk(run);
+  return (
+    explainLyingDisk(run) ??
+    (explainDivergence(run) &&
+      "the final reads need not overlap the writes, and replicas need not have converged")
+  );
+}
+
+/** Values that coordinators stored in several versions: a request is forwarded again if its receipt is not confirmed. */
+function findRepeatedValues({ world }: RunConditions): ReadonlySet<string> {
+  const first = new Map<string, Version>();
+  const repeated = new Set<string>();
+  for (const { disk } of world.playing(node)) {
+    for (const record of disk) {
+      if (record.kind !== "keep") continue;
+      for (const version of record.versions) {
+        const name = `${record.key} ${version.value}`;
+        if (!first.has(name)) first.set(name, version);
+        else if (!isSameVersion(first.get(name)!, version)) repeated.add(String(version.value));
+      }
+    }
+  }
+  return repeated;
+}
+
+/** Applies only if Dynamo's conflict resolution explains every lost write. */
+export function explainConflicts(run: RunConditions): string | undefined {
+  const byTimestamp = getSetup(run).config.reconciliation === "last-writer-wins";
+  const skew = byTimestamp ? boundClockSkew(run.faults) : 0;
+  const deleted = new Set(
+    run.history.operations.filter(({ kind }) => kind === "delete").map(({ key }) => key),
+  );
+  let repeated: ReadonlySet<string> | undefined;
+  const isExplained = isLossExplainedBy(run.history, (write) => {
+    repeated ??= run.marks.has("peer-failed") ? findRepeatedValues(run) : new Set();
+    const isUnordered =
+      repeated.has(String(write.argument)) || (!byTimestamp && deleted.has(write.key));
+    return isUnordered && write.outcome === "ok"
+      ? { ...write, outcome: "info" }
+      : delayCompletion(write, skew);
+  });
+  return isExplained
+    ? "an earlier write won because of clock skew, a request that was forwarded twice, or a concurrent delete"
+    : undefined;
+}
+
+export function explainStaleReads(run: RunConditions): string | undefined {
+  const { config } = getSetup(run);
+  const { marks, history, faults } = run;
+  if (countSurvivingCopies(run) + config.reads <= config.copies)
+    return "R machines need not include a surviving copy of a write";
+  if (marks.has("ring-joined")) return "a new machine serves reads before it has received its keys";
+  if (marks.has("peer-failed") && getSetup(run).machines.length > config.copies) {
+    if (config.sloppyQuorum) return "sloppy quorums need not overlap";
+    if (findRepeatedValues(run).size > 0)
+      return "a write that was forwarded twice can overwrite a later one";
+  }
+  if (config.reconciliation === "last-writer-wins") {
+    if (boundClockSkew(faults) > 0) return "with clock skew, timestamps need not follow real time";
+  } else if (history.operations.some(({ kind }) => kind === "delete"))
+    return "a concurrent value hides a delete";
+  return explainLyingDisk(run);
+}
+
+export function explainLostSiblings(run: RunConditions): string | undefined {
+  const { reconciliation, tellsWritesApart } = getSetup(run).config;
+  if (reconciliation === "last-writer-wins") return "last-writer-wins discards concurrent writes";
+  if (!tellsWritesApart) return "a write replaces concurrent writes that had the same coordinator";
+  return explainWeakFinalReads(run);
+}

@@ -1,0 +1,39 @@
+import { counted } from "../../../sim/parts/counted.ts";
+import { node } from "../../../sim/systems/dynamo/node.ts";
+import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
+import type { FinalProperty, RoleView } from "../../property.ts";
+
+export const dynamoMachinesRecover: FinalProperty = {
+  kind: "final",
+  isOfAnyLoad: true,
+  name: "dynamo-machines-recover",
+  statement:
+    "After all faults have healed, no machine considers another failed, holds a hint, or has an overdue request.",
+  source: "DeCandia et al., SOSP 2007, §4.6 and §4.8.3",
+
+  judge(world) {
+    const views = world.playing(node);
+    const checked = views.length;
+    for (const view of views) {
+      const error = findLeftover(view);
+      if (error !== undefined)
+        return { verdict: "broken", checked, reason: `${view.address} ${error}` };
+    }
+    return {
+      verdict: checked === 0 ? "unknown" : "holds",
+      checked,
+      reason: `${counted(checked, "machine")} recovered`,
+    };
+  },
+};
+
+function findLeftover({ state, clock }: RoleView<NodeState, unknown>): string | undefined {
+  const { requestLimit, patience } = state.setup.config;
+  for (const peer of state.failed) return `still considers ${peer} failed`;
+  for (const target of state.hints.keys()) return `has not delivered its hints to ${target}`;
+  for (const { request, since } of state.coordinated.values()) {
+    if (clock - since > 2 * (requestLimit + patience))
+      return `has neither completed nor timed out r${request}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,97 @@
+/** Dynamo's guarantees for a whole run. It offers neither linearizability nor isolation. */
+
+import { incrementsOf } from "../../sim/client/mix.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload.ts";
+import { counted } from "../../sim/parts/counted.ts";
+import { explainDiskBacklog } from "../disk-backlog.ts";
+import type { Guarantee } from "../guarantee.ts";
+import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
+import { noStaleReads } from "../histories/no-stale-reads.ts";
+import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
+import type { HistoryProperty } from "../property.ts";
+import {
+  explainConflicts,
+  explainDivergence,
+  explainLostSiblings,
+  explainStaleReads,
+  explainUnsettledRing,
+  explainWeakFinalReads,
+} from "./exemptions.ts";
+import { dynamoMachinesRecover } from "./finals/dynamo-machines-recover.ts";
+import { dynamoReplicasConverge } from "./finals/dynamo-replicas-converge.ts";
+import { dynamoRingIsKnown } from "./finals/dynamo-ring-is-known.ts";
+import { addedThingsStayIn } from "./histories/added-things-stay-in.ts";
+
+/** Concurrent writes have no order in Dynamo, so a read that returns any of them is fresh. */
+const quorumReadsAreFresh: HistoryProperty = {
+  ...noStaleReads,
+  name: "dynamo-quorum-reads-are-fresh",
+  statement:
+    "A read returns the latest acknowledged write, or a write that is concurrent with it or later.",
+  source: "DeCandia et al., SOSP 2007, §4.5 (R + W > N)",
+  judge(history) {
+    const finding = noStaleReads.judge(history);
+    const { verdict, checked } = finding;
+    if (verdict === "broken" || checked === 0) return finding;
+    return { verdict: "holds", checked, reason: `no stale result in ${counted(checked, "read")}` };
+  },
+};
+
+/** The check of sets needs each client to send one request at a time. */
+const onlyAddsToSets = (workload: Workload): boolean =>
+  !isRecorded(workload) &&
+  workload.arrivals.kind === "closed" &&
+  workload.arrivals.perClient === 1 &&
+  (workload.mix.addToSet ?? 0) > 0 &&
+  workload.mix.put + workload.mix.delete + incrementsOf(workload.mix) === 0;
+
+export const dynamoGuarantees: readonly Guarantee[] = [
+  {
+    kind: "durability",
+    property: acknowledgedWritesSurvive,
+    scope:
+      "All faults that leave a copy, if R + W > N or replicas have converged. A concurrent value outlives a delete; last-writer-wins reorders writes within the clock skew.",
+    exemption: (run) => explainWeakFinalReads(run) ?? explainConflicts(run),
+  },
+  {
+    kind: "durability",
+    property: addedThingsStayIn,
+    scope: "Sets that clients merge, with tellsWritesApart. All faults that leave a copy.",
+    isRelevant: ({ workloads }) => workloads.every(onlyAddsToSets),
+    exemption: explainLostSiblings,
+  },
+  {
+    kind: "consistency",
+    property: quorumReadsAreFresh,
+    scope:
+      "R + W > N on an unchanged ring, with strict quorums or no unreachable machine. Each lost disk reduces W by one.",
+    exemption: explainStaleReads,
+    covers: ["no-stale-reads", "removed-things-stay-out"],
+  },
+  {
+    kind: "convergence",
+    property: dynamoReplicasConverge,
+    scope:
+      "Any R and W. With anti-entropy, under all faults except disks that lose flushed writes.",
+    exemption: explainDivergence,
+  },
+  {
+    kind: "convergence",
+    property: dynamoRingIsKnown,
+    scope: "Machines that join, under all faults.",
+    isRelevant: ({ marks }) => marks.has("ring-joined"),
+    exemption: explainUnsettledRing,
+  },
+  {
+    kind: "recovery",
+    property: dynamoMachinesRecover,
+    scope: "Any R and W, under all faults.",
+    exemption: explainUnsettledRing,
+  },
+  {
+    kind: "recovery",
+    property: recoversAfterHealing,
+    scope: "Any R and W, under all faults.",
+    exemption: explainDiskBacklog,
+  },
+];

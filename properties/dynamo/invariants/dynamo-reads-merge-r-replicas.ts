@@ -1,0 +1,177 @@
+import type { Done, Get, RequestId } from "../../../sim/client/operation.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import { timerOf } from "../../../sim/systems/dynamo/coordination.ts";
+import type { DynamoMessage, DynamoRecord } from "../../../sim/systems/dynamo/messages.ts";
+import { node } from "../../../sim/systems/dynamo/node.ts";
+import type { Config } from "../../../sim/systems/dynamo/settings.ts";
+import type { NodeState, Target } from "../../../sim/systems/dynamo/state.ts";
+import {
+  contextOf,
+  nameOf,
+  type Version,
+  type Versions,
+} from "../../../sim/systems/dynamo/versions.ts";
+import type { Invariant, Move } from "../../property.ts";
+import { listHeld } from "../copies.ts";
+import { hasSeen } from "../rules/has-seen.ts";
+import { findDropped, replaces } from "../rules/replaces.ts";
+
+interface PendingRead {
+  readonly request: RequestId;
+  readonly key: string;
+  /** The coordinator's list of the machines that it contacted. */
+  readonly targets: readonly Target[];
+  readonly replies: Map<Address, Versions>;
+}
+
+type NodeMove = Move<NodeState, DynamoMessage, DynamoRecord>;
+
+export const dynamoReadsMergeRReplicas: Invariant = {
+  kind: "invariant",
+  name: "dynamo-reads-merge-r-replicas",
+  statement:
+    "A read returns exactly the newest versions that at least R machines hold, with a matching context, and repairs stale replicas.",
+  source: "DeCandia et al., SOSP 2007, §4.5 and §5",
+  watches: [node],
+  onOccasion: true,
+
+  watch() {
+    /** By coordinator, then by call. */
+    const pending = new Map<Address, Map<number, PendingRead>>();
+    let checked = 0;
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const move = step.by(node)!;
+        const {
+          event,
+          effects,
+          who: { address, state },
+        } = move;
+        if (event === undefined) pending.set(address, new Map());
+        if (event?.kind !== "message") return undefined;
+        const { message, from } = event;
+        if (message.kind === "read") return checkReply(move, message.key);
+        const reads = pending.get(address)!;
+        const call = message.kind === "found" ? message.call : state.calls;
+        if (message.kind === "found") {
+          const replies = reads.get(call)?.replies;
+          if (replies?.has(from) === false) replies.set(from, message.versions);
+        } else if (message.kind === "forward" && message.request.kind === "get") {
+          for (const old of reads.keys()) {
+            if (state.coordinated.has(old)) break;
+            reads.delete(old);
+          }
+          const read = reads.has(call) ? undefined : beginRead(move, message.request);
+          if (read === undefined) return undefined;
+          reads.set(call, read);
+        } else return undefined;
+
+        const read = reads.get(call);
+        if (read === undefined) return undefined;
+        let error: string | undefined;
+        for (const effect of effects) {
+          if (effect.kind === "send" && effect.message.kind === "done") {
+            checked += 1;
+            error ??= checkResponse(read, effect.message, state.setup.config);
+          } else if (effect.kind === "cancel-timer" && effect.timer === timerOf(call)) {
+            error ??= checkRepairs(read, move);
+            reads.delete(call);
+          }
+        }
+        return error && `read r${read.request} of ${read.key} at ${address} ${error}`;
+      },
+    };
+  },
+};
+
+/** Returns undefined if the machine rejected the request or passed it on. */
+function beginRead(
+  { who: { state }, effects }: NodeMove,
+  { request, table, key: name }: Get,
+): PendingRead | undefined {
+  if (
+    !effects.some((effect) => effect.kind === "set-timer" && effect.timer === timerOf(state.calls))
+  )
+    return undefined;
+  const key = table === undefined ? name : `${table}/${name}`;
+  // A read that needs no other machine is already over.
+  const targets = state.coordinated.get(state.calls)?.asked ?? [
+    { node: state.self, standsFor: undefined },
+  ];
+  const replies = new Map<Address, Versions>();
+  if (targets.some((target) => target.node === state.self))
+    replies.set(state.self, listHeld(state, key));
+  return { request, key, targets, replies };
+}
+
+function checkReply({ who: { state }, effects }: NodeMove, key: string): string | undefined {
+  for (const effect of effects) {
+    if (effect.kind !== "send" || effect.message.kind !== "found") continue;
+    const omitted = findDropped(listHeld(state, key), effect.message.versions, state.setup.config);
+    if (omitted !== undefined)
+      return `${state.self} omitted version ${nameOf(omitted)} from its reply to a read of ${key}`;
+  }
+  return undefined;
+}
+
+function listVersions({ replies }: PendingRead): Versions {
+  const all: Version[] = [];
+  for (const versions of replies.values())
+    for (const each of versions) if (!all.includes(each)) all.push(each);
+  return all;
+}
+
+const listNewest = (all: Versions, config: Config): Versions =>
+  all.length < 2
+    ? all
+    : all.filter((version) => !all.some((each) => replaces(each, version, config)));
+
+function checkResponse(
+  read: PendingRead,
+  { value, siblings, context }: Done,
+  config: Config,
+): string | undefined {
+  if (read.replies.size < config.reads)
+    return `responded after ${counted(read.replies.size, "reply", "replies")}, expected ${config.reads}`;
+  const newest = listNewest(listVersions(read), config);
+  const values = siblings ?? (value === undefined ? [] : [value]);
+  const omitted = newest.find((each) => each.value !== undefined && !values.includes(each.value));
+  if (omitted !== undefined) return `omitted version ${nameOf(omitted)}`;
+  const stale = values.find((returned) => !newest.some((each) => each.value === returned));
+  if (stale !== undefined) return `returned ${stale}, which is not among the newest versions`;
+  const returned = contextOf(context);
+  const uncovered = newest.find((each) => !hasSeen(returned, each));
+  if (uncovered !== undefined)
+    return `returned a context that does not include version ${nameOf(uncovered)}`;
+  const extra = returned.clock.find(
+    (entry) => !newest.some((each) => hasSeen(each, { clock: [entry] })),
+  );
+  return extra && `returned a context that includes the unread version ${nameOf(extra)}`;
+}
+
+function checkRepairs(
+  read: PendingRead,
+  { who: { state }, effects }: NodeMove,
+): string | undefined {
+  const { config } = state.setup;
+  if (!config.readRepair) return undefined;
+  const all = listVersions(read);
+  for (const { node: replica, standsFor } of read.targets) {
+    const held = read.replies.get(replica);
+    if (held === undefined || standsFor !== undefined || replica === state.self) continue;
+    if (findDropped(all, held, config) === undefined) continue;
+    const sent = effects.flatMap((effect) =>
+      effect.kind === "send" && effect.to === replica && effect.message.kind === "repair"
+        ? effect.message.items.flatMap(({ versions }) => versions)
+        : [],
+    );
+    const missing = findDropped(all, [...held, ...sent], config);
+    if (missing !== undefined)
+      return `did not repair ${replica}, which lacks version ${nameOf(missing)}`;
+  }
+  return undefined;
+}

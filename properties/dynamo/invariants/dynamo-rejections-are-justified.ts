@@ -1,0 +1,70 @@
+import type { Request, RequestId } from "../../../sim/client/operation.ts";
+import { RecentMap } from "../../../sim/parts/recent-map.ts";
+import { node } from "../../../sim/systems/dynamo/node.ts";
+import { preferenceList } from "../../../sim/systems/dynamo/preference-list.ts";
+import type { NodeState } from "../../../sim/systems/dynamo/state.ts";
+import type { Invariant } from "../../property.ts";
+import { begunIn } from "../begun.ts";
+
+export const dynamoRejectionsAreJustified: Invariant = {
+  kind: "invariant",
+  name: "dynamo-rejections-are-justified",
+  statement:
+    "A machine rejects a request only if it can reach too few machines, and a rejected write is never stored.",
+  source: "DeCandia et al., SOSP 2007, §4.6",
+  watches: [node],
+  onOccasion: true,
+
+  watch() {
+    const outcomes = new RecentMap<RequestId, "rejected" | "stored">(1 << 12);
+    let checked = 0;
+    function record(request: RequestId, outcome: "rejected" | "stored"): string | undefined {
+      if ((outcomes.get(request) ?? outcome) !== outcome)
+        return `write r${request} was both rejected and stored`;
+      outcomes.set(request, outcome);
+      return undefined;
+    }
+    return {
+      get checked() {
+        return checked;
+      },
+      after(step) {
+        const {
+          event,
+          effects,
+          who: { state },
+        } = step.by(node)!;
+        const write = begunIn(step) && state.coordinated.get(state.calls);
+        if (write !== undefined) return record(write.request, "stored");
+        for (const effect of effects) {
+          if (
+            effect.kind !== "send" ||
+            effect.message.kind !== "rejected" ||
+            effect.message.reason === "unsupported"
+          )
+            continue;
+          checked += 1;
+          const forwarded =
+            event?.kind === "message" && event.message.kind === "forward"
+              ? event.message.request
+              : undefined;
+          return (
+            record(effect.message.request, "rejected") ??
+            (forwarded && checkReachable(state, forwarded))
+          );
+        }
+        return undefined;
+      },
+    };
+  },
+};
+
+function checkReachable(state: NodeState, { kind, table, key }: Request): string | undefined {
+  const { sloppyQuorum, copies, reads, writes } = state.setup.config;
+  const list = preferenceList(state, table === undefined ? key : `${table}/${key}`);
+  const reachable = (sloppyQuorum ? list : list.slice(0, copies)).filter(
+    (each) => !state.failed.has(each),
+  );
+  if (reachable.length < (kind === "get" ? reads : writes)) return undefined;
+  return `${state.self} rejected a ${kind} of ${key} although it considers ${reachable.join(", ")} reachable`;
+}

@@ -1,0 +1,26 @@
+/** How long Dynamo needs after the last fault, in µs. */
+
+import { type Duration, ms } from "../../sim/kernel/time.ts";
+import { parseDuration } from "../../sim/parts/duration-text.ts";
+import type { Config } from "../../sim/systems/dynamo/settings.ts";
+import type { SettingValues } from "../guarantee.ts";
+import type { Timing } from "../timing.ts";
+
+/** Load balancers need two health checks. Machines then probe their peers and deliver hints. */
+export function dynamoTiming(values: SettingValues): Pick<Timing, "failover" | "recovery"> {
+  const read = (name: keyof Config): Duration => parseDuration(values[name]!)!;
+  return {
+    failover: (read("probeEvery") + read("handOffEvery")) as Duration,
+    recovery: (ms(1_100) +
+      read("requestLimit") +
+      read("probeEvery") +
+      2 * read("handOffEvery")) as Duration,
+  };
+}
+
+/** Partners are chosen at random. After this time a replica has missed a given peer with a probability below one in a million. */
+export const computeAntiEntropyTime = ({ compareEvery }: Config, machines: number): number =>
+  14 * (machines - 1) * compareEvery;
+
+export const computeGossipTime = ({ gossipEvery }: Config, machines: number): number =>
+  (10 + machines) * gossipEvery;

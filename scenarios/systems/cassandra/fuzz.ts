@@ -1,22 +1,46 @@
-import { wholeFrom } from "../../../properties/generators/draw.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+/** Draws short Cassandra runs for `quorate fuzz`. */
+
+import { computeRecoveryTime, computeReplayTime } from "../../../properties/cassandra/timing.ts";
+import { oneIn, pick } from "../../../properties/generators/draw.ts";
+import { constant } from "../../../sim/kernel/distribution.ts";
+import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import { drawAimedFaults } from "../../fuzz/draw-aimed-faults.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
 import { cassandra } from "../cassandra.ts";
+import { drawCluster } from "./fuzz/cluster.ts";
+import { drawTenants } from "./fuzz/tenants.ts";
 
-export const drawCassandraRun: FuzzGenerator = (random) => ({
-  system: cassandra(),
-  topology: {
-    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
-    ...drawNetwork(random),
-  },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 20 }),
-    writes: 0.5,
-    keys: uniformKeys({ keys: wholeFrom(random, 1, 4) }),
-  }),
-  duration: seconds(20),
-});
+export const drawCassandraRun: FuzzGenerator = (random) => {
+  const duration = ms(pick(random, [1_200, 2_000, 2_500]));
+  const { zones, config } = drawCluster(random, duration);
+  const tenants = drawTenants(random, zones, config, duration);
+  const hasBatches = tenants.some(({ name }) => name === "batches");
+  const hasTies = tenants.some(({ name }) => name === "ties");
+  const purgeTime = config.gcGrace < seconds(10) ? config.gcGrace + config.timeToLive : 0;
+  const settle =
+    hasBatches && oneIn(random, 3)
+      ? computeReplayTime(config)
+      : computeRecoveryTime(config) +
+        config.writeTimeout +
+        config.hintsEvery +
+        2 * config.repairEvery +
+        purgeTime;
+  return {
+    system: cassandra(config),
+    topology: { zones, ...drawNetwork(random), ...(hasTies && { withinZone: constant(ms(0.25)) }) },
+    tenants,
+    client: { timeout: ms(pick(random, [150, 400])), retryBase: ms(10), retryQuota: 100_000 },
+    duration,
+    settle: (settle + ms(200)) as Duration,
+    finalReads: ms(600),
+    faults: drawAimedFaults(random, zones, duration),
+    swarm: {
+      timing: { failover: ms(pick(random, [150, 400])), rebuild: ms(1) },
+      // Later writes would overwrite what the last faults left behind.
+      ...(oneIn(random, 2) && { tail: ms(0) }),
+      wildClocks: oneIn(random, 8),
+      destructive: oneIn(random, 8),
+    },
+  };
+};

@@ -1,22 +1,103 @@
-import { wholeFrom } from "../../../properties/generators/draw.ts";
+/** Draws short Dynamo runs for `quorate fuzz`. */
+
+import { computeAntiEntropyTime, computeGossipTime } from "../../../properties/dynamo/timing.ts";
+import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { systemTiming } from "../../../properties/system-checks.ts";
 import { poisson } from "../../../sim/client/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
-import { seconds } from "../../../sim/kernel/time.ts";
+import { closedLoop, openLoop, type Workload } from "../../../sim/client/workload.ts";
+import { constant } from "../../../sim/kernel/distribution.ts";
+import type { RandomStream } from "../../../sim/kernel/random.ts";
+import { type Duration, ms, toMs, toSeconds } from "../../../sim/kernel/time.ts";
+import { type Config, configure } from "../../../sim/systems/dynamo/settings.ts";
+import { drawAimedFaults } from "../../fuzz/draw-aimed-faults.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
 import { dynamo } from "../dynamo.ts";
 
-export const drawDynamoRun: FuzzGenerator = (random) => ({
-  system: dynamo(),
-  topology: {
-    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
-    ...drawNetwork(random),
-  },
-  workload: openLoop({
-    arrivals: poisson({ perSecond: 20 }),
-    writes: 0.5,
-    keys: uniformKeys({ keys: wholeFrom(random, 1, 4) }),
-  }),
-  duration: seconds(20),
-});
+export const drawDynamoRun: FuzzGenerator = (random) => {
+  const duration = ms(pick(random, [1_000, 1_500]));
+  const config = drawConfig(random, duration);
+  const machines = Math.max(3, config.copies + config.joining + random.below(3));
+  const zones = ["a", "b", "c"].map((name, index) => ({
+    name,
+    machines: Math.ceil((machines - index) / 3),
+    clients: wholeFrom(random, 1, 2),
+  }));
+  const system = dynamo(config);
+  const settle =
+    systemTiming(system).recovery +
+    (config.joining > 0 ? computeGossipTime(config, machines) : 0) +
+    (config.antiEntropy ? computeAntiEntropyTime(config, machines) : 0);
+  return {
+    system,
+    topology: { zones, ...drawNetwork(random) },
+    workload: drawWorkload(random, duration),
+    client: { timeout: ms(pick(random, [100, 300])), retryBase: ms(10), retryQuota: 100_000 },
+    duration,
+    settle: settle as Duration,
+    finalReads: ms(800),
+    faults: drawAimedFaults(random, zones, duration),
+    swarm: {
+      timing: { rebuild: ms(1) },
+      // Later writes would overwrite what the last faults left behind.
+      ...(oneIn(random, 2) && { tail: ms(0) }),
+      wildClocks: oneIn(random, 8),
+    },
+  };
+};
+
+/** Read repair and anti-entropy are each off in some runs, so that they cannot hide a bug. */
+function drawConfig(random: RandomStream, duration: Duration): Config {
+  const copies = pick(random, [1, 2, 3, 3, 3, 4]);
+  const writes = wholeFrom(random, 1, copies);
+  const joining = pick(random, [0, 0, 0, 1, 2]);
+  return configure({
+    copies,
+    writes,
+    reads: oneIn(random, 3) ? wholeFrom(random, 1, copies) : copies + 1 - writes,
+    sloppyQuorum: !oneIn(random, 3),
+    reconciliation: oneIn(random, 4) ? "last-writer-wins" : "by-the-client",
+    tellsWritesApart: oneIn(random, 3),
+    clockLimit: pick(random, [3, 10, 100, 100]),
+    readRepair: oneIn(random, 2),
+    antiEntropy: oneIn(random, 2),
+    anyNodeReads: oneIn(random, 2),
+    strategy: pick(random, [
+      "random-tokens",
+      "random-tokens-equal-ranges",
+      "equal-shares",
+    ] as const),
+    tokens: pick(random, [1, 2, 8]),
+    patience: ms(pick(random, [25, 50])),
+    requestLimit: ms(pick(random, [60, 150])),
+    probeEvery: ms(pick(random, [40, 150])),
+    handOffEvery: ms(pick(random, [40, 200])),
+    compareEvery: ms(pick(random, [50, 300])),
+    gossipEvery: ms(joining > 0 ? pick(random, [30, 150]) : 1_000),
+    joining,
+    joinAfter: ms(random.below(toMs(duration))),
+  });
+}
+
+function drawWorkload(random: RandomStream, duration: Duration): Workload {
+  const load = {
+    keys: uniformKeys({ keys: pick(random, [1, 3, 8, 24]) }),
+    valueBytes: 20,
+    retries: oneIn(random, 2),
+    ...(oneIn(random, 6) && { table: "carts" }),
+  };
+  if (oneIn(random, 5))
+    return closedLoop({ ...load, perClient: 1, think: constant(ms(25)), mix: { addToSet: 1 } });
+  return openLoop({
+    ...load,
+    arrivals: poisson({ perSecond: pick(random, [80, 250]) / toSeconds(duration) }),
+    mix: {
+      get: pick(random, [1, 4, 8]),
+      put: 4,
+      delete: pick(random, [0, 0, 2]),
+      // Dynamo must reject conditions rather than ignore them.
+      putIfAbsent: oneIn(random, 8) ? 0.5 : 0,
+    },
+  });
+}

@@ -1,0 +1,102 @@
+/** Draws the topology, the settings and the operator's actions. */
+
+import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import { type Duration, ms, toMs } from "../../../../sim/kernel/time.ts";
+import {
+  type ReadLevel,
+  readLevels,
+  type WriteLevel,
+} from "../../../../sim/systems/cassandra/levels.ts";
+import { type Config, configure } from "../../../../sim/systems/cassandra/settings.ts";
+import type { Topology } from "../../../scenario.ts";
+
+export function drawCluster(
+  random: RandomStream,
+  duration: Duration,
+): { readonly zones: Topology["zones"]; readonly config: Config } {
+  const zonesAre = pick(random, ["racks", "racks", "nothing", "data-centres"] as const);
+  const isMultiDc = zonesAre === "data-centres";
+  const copies = pick(random, isMultiDc ? [1, 2, 3, 3] : [1, 2, 3, 3, 3, 3, 4, 5]);
+  const joining = pick(random, [0, 0, 0, 0, 1, 1, 2]);
+  const nodes = Math.max(3, copies + random.below(2));
+  const sizes = isMultiDc
+    ? [copies, copies]
+    : [0, 1, 2].map((zone) => Math.ceil((nodes - zone) / 3));
+  const zones = sizes.map((size, index) => ({
+    name: "abc"[index]!,
+    machines: size + (index === sizes.length - 1 ? joining : 0),
+    clients: 0,
+  }));
+  const timeout = ms(pick(random, [60, 120]));
+  const serialWrites = oneIn(random, 3) ? "LOCAL_SERIAL" : "SERIAL";
+  const canReadSerially = !isMultiDc || serialWrites === "SERIAL";
+  const config = configure({
+    zonesAre,
+    copies,
+    serialWrites,
+    tokens: pick(random, [1, 2, 4]),
+    writes: drawWriteLevel(random, copies),
+    strongReads:
+      canReadSerially && oneIn(random, 2) ? "SERIAL" : pick(random, ["QUORUM", "ALL"] as const),
+    eventualReads: drawReadLevel(random, copies),
+    paxosVariant: pick(random, ["v1", "v2"] as const),
+    timestamps: pick(random, ["client", "coordinator"] as const),
+    clockError: ms(pick(random, [0, 0, 2, 50])),
+    readRepair: oneIn(random, 4) ? "NONE" : "BLOCKING",
+    speculativeRetry: !oneIn(random, 4),
+    writeTimeout: timeout,
+    readTimeout: timeout,
+    counterWriteTimeout: timeout,
+    rangeTimeout: timeout,
+    casContentionTimeout: ms(120),
+    casBackOff: ms(pick(random, [15, 50])),
+    gossipEvery: ms(pick(random, [25, 40])),
+    phiConvictThreshold: pick(random, [2, 2, 2, 8]),
+    ...drawMaintenance(random, duration),
+    ...(joining > 0 && drawRingChanges(random, joining, duration)),
+  });
+  return { zones, config };
+}
+
+export function drawReadLevel(random: RandomStream, copies: number): ReadLevel {
+  const level = oneIn(random, 3) ? "QUORUM" : pick(random, readLevels);
+  return (level === "TWO" && copies < 2) || (level === "THREE" && copies < 3) ? "ALL" : level;
+}
+
+export const drawWriteLevel = (random: RandomStream, copies: number): WriteLevel =>
+  oneIn(random, 8) ? "ANY" : drawReadLevel(random, copies);
+
+/** Hints and repair are each off in some runs, so that neither hides a bug in the other. */
+function drawMaintenance(random: RandomStream, duration: Duration): Partial<Config> {
+  return {
+    hints: !oneIn(random, 3),
+    hintsEvery: ms(pick(random, [100, 400])),
+    repairEvery: ms(pick(random, [0, 600])),
+    compactEvery: ms(150),
+    ...(oneIn(random, 6) && { hintWindow: ms(200), hintWindowPersistent: oneIn(random, 2) }),
+    ...(oneIn(random, 8) && { timeToLive: ms(pick(random, [100, 500])) }),
+    // Tombstones are purged either during the workload or shortly before the final reads.
+    ...(oneIn(random, 4) && {
+      gcGrace: oneIn(random, 2) ? ms(300) : ((duration + ms(2_200)) as Duration),
+    }),
+    ...(oneIn(random, 10) && { tombstoneFailureThreshold: 2 }),
+  };
+}
+
+function drawRingChanges(
+  random: RandomStream,
+  joining: number,
+  duration: Duration,
+): Partial<Config> {
+  const joinAfter = wholeFrom(random, 50, toMs(duration) / 2);
+  return {
+    joining,
+    joinAfter: ms(joinAfter),
+    ringDelay: ms(pick(random, [150, 250])),
+    bootstrap: !oneIn(random, 10),
+    decommission: !oneIn(random, 10),
+    leaveAfter: ms(oneIn(random, 2) ? 0 : wholeFrom(random, joinAfter + 200, toMs(duration))),
+    leaveEvery: ms(400),
+  };
+}

@@ -1,0 +1,135 @@
+/** Draws the workload: each tenant uses one feature at its own consistency levels, on shared keys. */
+
+import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
+import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
+import { poisson } from "../../../../sim/client/arrivals.ts";
+import { type KeyChoice, prefixed, uniformKeys } from "../../../../sim/client/keys.ts";
+import { type Load, openLoop, type Workload } from "../../../../sim/client/workload.ts";
+import type { WrittenRequest } from "../../../../sim/client/written-log.ts";
+import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import { type Duration, ms, toSeconds } from "../../../../sim/kernel/time.ts";
+import type { Config } from "../../../../sim/systems/cassandra/settings.ts";
+import type { Tenant, Topology } from "../../../scenario.ts";
+import { drawReadLevel, drawWriteLevel } from "./cluster.ts";
+
+const features = [
+  "plain",
+  "plain",
+  "serial",
+  "serial",
+  "serial",
+  "counters",
+  "batches",
+  "index",
+  "ties",
+] as const;
+type Feature = (typeof features)[number];
+
+const color = {
+  name: "color",
+  values: prefixed({ prefix: "color-", keys: uniformKeys({ keys: 2 }) }),
+};
+
+export function drawTenants(
+  random: RandomStream,
+  zones: Topology["zones"],
+  config: Config,
+  duration: Duration,
+): readonly Tenant[] {
+  const chosen = new Set(
+    Array.from({ length: wholeFrom(random, 1, 3) }, () => pick(random, features)),
+  );
+  const keys = uniformKeys({ keys: pick(random, [2, 3, 6, 16]) });
+  const perSecond = pick(random, [80, 160, 240]) / chosen.size / toSeconds(duration);
+  const table = oneIn(random, 6) ? { table: "orders" } : {};
+  const isLocal = config.zonesAre === "data-centres" && config.serialWrites === "LOCAL_SERIAL";
+  const home = pick(random, zones).name;
+  const everywhere = Object.fromEntries(zones.map(({ name }) => [name, 1]));
+  return [...chosen].map((name) => ({
+    name,
+    // LOCAL_SERIAL is safe only if all clients use the same data center.
+    zones: isLocal && (name === "serial" || name === "ties") ? { [home]: 2 } : everywhere,
+    workload:
+      name === "ties"
+        ? drawTies(random, duration)
+        : openLoop({
+            // A lightweight transaction costs several rounds.
+            arrivals: poisson({ perSecond: name === "serial" ? perSecond / 2 : perSecond }),
+            keys,
+            ...table,
+            valueBytes: 20,
+            retries: oneIn(random, 4),
+            reads: oneIn(random, 6) ? "eventual" : drawReadLevel(random, config.copies),
+            ...(oneIn(random, 2) && { writeConsistency: drawWriteLevel(random, config.copies) }),
+            ...(chosen.has("index") && {
+              attributes: [{ ...color, absent: pick(random, [0, 0.2]) }],
+            }),
+            ...drawRequests(random, name, config, keys),
+          }),
+  }));
+}
+
+function drawRequests(
+  random: RandomStream,
+  feature: Exclude<Feature, "ties">,
+  config: Config,
+  keys: KeyChoice,
+): Partial<Load> {
+  const weight = (): number => pick(random, [1, 2, 4]);
+  const sometimes = (): number => pick(random, [0, 1, 2]);
+  switch (feature) {
+    case "plain":
+      return { mix: { get: 3 * sometimes(), put: weight(), delete: sometimes() } };
+    case "serial": {
+      const mix = { get: weight(), conditionalPut: weight(), putIfAbsent: sometimes() };
+      // Linearizability holds only for keys without plain writes.
+      return oneIn(random, 3)
+        ? { reads: config.serialWrites, mix: { ...mix, delete: sometimes() } }
+        : { reads: config.serialWrites, mix, keys: prefixed({ prefix: "serial-", keys }) };
+    }
+    case "counters":
+      return {
+        mix: { get: weight(), update: 4, delete: oneIn(random, 8) ? 0.1 : 0 },
+        writeConsistency: drawReadLevel(random, config.copies),
+      };
+    case "batches":
+      return {
+        mix: { get: weight(), transactWrite: weight() },
+        transactions: { items: 2, writes: "put", token: false },
+      };
+    case "index": {
+      const index = {
+        name: color.name,
+        by: color.name,
+        reads: drawReadLevel(random, config.copies),
+      };
+      return {
+        mix: { query: weight(), put: weight(), delete: sometimes() },
+        queries: {
+          wants: { kind: "all" },
+          index,
+          ...(oneIn(random, 2) && { limit: wholeFrom(random, 1, 3) }),
+        },
+      };
+    }
+  }
+}
+
+/** Two clients write one key at the same instant. Random arrivals almost never produce equal timestamps or ballots. */
+function drawTies(random: RandomStream, duration: Duration): Workload {
+  const condition = oneIn(random, 2) ? "unchanged" : undefined;
+  const requests: WrittenRequest[] = [];
+  for (let at = ms(20); at < duration; at = (at + ms(40)) as Duration) {
+    const item = { key: `tie-${random.below(3)}`, bytes: 20 };
+    for (const client of [0, 1]) {
+      const kind = pick(random, ["put", "put", "put", "delete", "get"] as const);
+      requests.push({
+        at,
+        client,
+        call:
+          kind === "get" ? { kind, ...item, consistency: "strong" } : { kind, ...item, condition },
+      });
+    }
+  }
+  return writtenWorkload(requests);
+}

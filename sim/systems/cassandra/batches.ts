@@ -163,11 +163,11 @@ export const onForgetBatch = (
 
 /** One timer for what this node coordinates, one for what it keeps. */
 export function watchBatches(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
-  // Once a batch is logged, its writes have their own timeouts.
-  const oldest = [...state.batches.values()].find(({ waiting }) => waiting.length > 0);
-  if (oldest !== undefined && !state.isWatchingBatches) {
+  if (state.batches.size > 0 && !state.isWatchingBatches) {
     state.isWatchingBatches = true;
-    const ends = after(oldest.since, state.setup.config.writeTimeout);
+    let ends: number = after(at, state.setup.config.writeTimeout);
+    for (const batch of state.batches.values())
+      ends = Math.min(ends, computeDeadline(state, batch));
     const wait = Math.max(1, ends - at) as Duration;
     effects.setTimer("batch-time-out", wait, wait);
   }
@@ -178,12 +178,14 @@ export function watchBatches(state: NodeState, at: LocalTime, effects: Cassandra
   effects.setTimer("replay-batches", wait, wait);
 }
 
-/** Of those that are not in the log yet: writes have their own time. */
+/** Logging a batch and applying it each get one write timeout. */
+const computeDeadline = ({ setup }: NodeState, { since, waiting }: BatchCall): number =>
+  since + (waiting.length > 0 ? 1 : 2) * setup.config.writeTimeout;
+
 export function onBatchTimeOut(state: NodeState, at: LocalTime, effects: CassandraEffects): void {
   state.isWatchingBatches = false;
   for (const [call, batch] of state.batches) {
-    if (after(batch.since, state.setup.config.writeTimeout) > at) break;
-    if (batch.waiting.length > 0) fail(state, call, batch, effects);
+    if (computeDeadline(state, batch) <= at) fail(state, call, batch, effects);
   }
   watchBatches(state, at, effects);
 }

@@ -36,7 +36,8 @@ function heartbeatsOf(state: NodeState): readonly Heartbeat[] {
     node,
     started: peer.started,
     count: peer.count,
-    status: statusOf(state, node),
+    // An old status relayed with a new heartbeat would undo a ring change on other nodes.
+    status: peer.status ?? statusOf(state, node),
   }));
   return [{ node: self, started, count, status: statusOf(state, self) }, ...others];
 }
@@ -87,7 +88,7 @@ function hear(
   if (isNews && status !== statusOf(state, node)) effects.persist({ kind: "status", node, status });
   if (peer === undefined) {
     const first = { intervals: 1, total: firstInterval, downSince: undefined };
-    state.peers.set(node, { started, count, heardAt: at, ...first });
+    state.peers.set(node, { started, count, status, heardAt: at, ...first });
     return;
   }
   if (!isNews) return;
@@ -95,6 +96,7 @@ function hear(
   if (interval <= firstInterval) noteInterval(peer, interval);
   peer.started = started;
   peer.count = count;
+  peer.status = status;
   peer.heardAt = at;
   if (peer.downSince === undefined) return;
   // Others may hear it where this node does not: it is asked itself.

@@ -180,6 +180,8 @@ export interface KeptHint {
 export interface Peer {
   started: number;
   count: number;
+  /** The status that came with this heartbeat. The ring adopts it only once it is flushed. */
+  status?: RingStatus;
   heardAt: LocalTime;
   /** Times between signs of life: how many, and their sum. */
   intervals: number;

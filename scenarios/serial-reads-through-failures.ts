@@ -1,5 +1,6 @@
 import { serialReadsSettle } from "../properties/cassandra/histories/serial-reads-settle.ts";
 import { timedOutWritesDoNothing } from "../properties/cassandra/histories/timed-out-writes-do-nothing.ts";
+import { randomFaultKinds } from "../properties/generators/fault-parameters.ts";
 import { linearizable } from "../properties/histories/linearizable.ts";
 import { poisson } from "../sim/client/arrivals.ts";
 import { uniformKeys } from "../sim/client/keys.ts";
@@ -42,7 +43,8 @@ const apart = judgedAsLinearizable(
 );
 
 /**
- * Disks are not lost: a replica that has forgotten its promises must be replaced as a new one.
+ * Every fault is drawn except disk loss, which Cassandra's Paxos does not tolerate: an operator must replace a
+ * replica that has lost its promises.
  */
 export default scenario({
   name: "serial-reads-through-failures",
@@ -69,7 +71,7 @@ export default scenario({
   ],
   swarm: {
     intensity: 3,
-    kinds: ["crash", "pause", "cut", "packet-loss", "reordering", "slow-link"],
+    kinds: randomFaultKinds.filter((kind) => kind !== "wipe"),
   },
   duration: seconds(15),
   seeds: { first: 1, count: 200 },

@@ -1,9 +1,14 @@
 /** Why Cassandra does not give a guarantee in a run. Each function returns undefined if its reason does not apply. */
 
 import type { Config } from "../../sim/systems/cassandra/settings.ts";
-import { boundClockSkew, delayCompletion, isLossExplainedBy } from "../clock-skew.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { RunConditions } from "../guarantee.ts";
+import {
+  boundClockSkew,
+  delayCompletion,
+  findDeletedKeys,
+  isLossExplainedBy,
+} from "../reordered-writes.ts";
 import { findPlainKeys, isConditionalWrite } from "./histories/serial-operations.ts";
 import { computeQuorum, countOverlap } from "./rules/enough-copies.ts";
 import { computeRecoveryTime, computeReplayTime } from "./timing.ts";
@@ -69,7 +74,7 @@ const listAcknowledged = ({ keys }: ClusterTracker): readonly Confirmation[] =>
 
 export function explainWeakFinalReads(run: RunConditions): string | undefined {
   const tracker = getTracker(run.world);
-  const reason = explainTtl(run) ?? explainRingChange(run);
+  const reason = explainUnavailability(run) ?? explainTtl(run) ?? explainRingChange(run);
   if (reason !== undefined || overlapsAllWrites(run, "strong")) return reason;
   const writes = listAcknowledged(tracker);
   if (writes.some((write) => Math.max(1, write.quorum.total) <= tracker.countLostCopies(write))) {
@@ -111,10 +116,13 @@ export function explainResurrection(run: RunConditions): string | undefined {
 export function explainTimestampOrder(run: RunConditions): string | undefined {
   const plain = findPlainKeys(run.history);
   const error = boundTimestampError(run);
+  const deleted = findDeletedKeys(run.history);
   const isRestamped = run.marks.has("paxos-finished-for-another");
   const isPaxosSafe = explainUnsafePaxos(run) === undefined;
   // Cassandra has no idempotency tokens: each attempt at a batch is a separate write.
   const isExplained = isLossExplainedBy(run.history, ({ token: _token, ...write }) => {
+    const isDeletedCounter = write.kind === "update" && deleted.has(write.key);
+    if (isDeletedCounter && write.outcome === "ok") return { ...write, outcome: "info" };
     if (!isConditionalWrite(write)) return delayCompletion(write, error);
     if (isPaxosSafe && !plain.has(write.key)) return write;
     return isRestamped && write.outcome === "ok"
@@ -122,7 +130,7 @@ export function explainTimestampOrder(run: RunConditions): string | undefined {
       : delayCompletion(write, error);
   });
   return isExplained
-    ? "an earlier write won with a later timestamp, from clock error, a retry or a repeated Paxos proposal"
+    ? "an earlier write won by design: clock error, a retry, a repeated Paxos proposal or a deleted counter"
     : undefined;
 }
 

@@ -3,9 +3,14 @@
 import { node } from "../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../sim/systems/dynamo/versions.ts";
-import { boundClockSkew, delayCompletion, isLossExplainedBy } from "../clock-skew.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { RunConditions } from "../guarantee.ts";
+import {
+  boundClockSkew,
+  delayCompletion,
+  findDeletedKeys,
+  isLossExplainedBy,
+} from "../reordered-writes.ts";
 import { isSameVersion } from "./rules/replaces.ts";
 import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";
 
@@ -99,9 +104,7 @@ function findRepeatedValues({ world }: RunConditions): ReadonlySet<string> {
 export function explainConflicts(run: RunConditions): string | undefined {
   const byTimestamp = getSetup(run).config.reconciliation === "last-writer-wins";
   const skew = byTimestamp ? boundClockSkew(run.faults) : 0;
-  const deleted = new Set(
-    run.history.operations.filter(({ kind }) => kind === "delete").map(({ key }) => key),
-  );
+  const deleted = findDeletedKeys(run.history);
   let repeated: ReadonlySet<string> | undefined;
   const isExplained = isLossExplainedBy(run.history, (write) => {
     repeated ??= run.marks.has("peer-failed") ? findRepeatedValues(run) : new Set();

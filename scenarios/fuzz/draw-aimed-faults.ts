@@ -19,9 +19,7 @@ export function drawAimedFaults(
   zones: Topology["zones"],
   duration: Duration,
 ): readonly FaultSpec[] {
-  const machines = zones.flatMap(({ name, machines: count }) =>
-    Array.from({ length: count }, (_, index) => `storage-${name}-${index + 1}`),
-  );
+  const machines = listStorageMachines(zones);
   const throughout = { from: ms(0), until: duration };
   const between = [machines, machines] as const;
   const faults: FaultSpec[] = [];
@@ -54,3 +52,8 @@ export function drawAimedFaults(
   }
   return faults;
 }
+
+export const listStorageMachines = (zones: Topology["zones"]): readonly string[] =>
+  zones.flatMap(({ name, machines: count }) =>
+    Array.from({ length: count }, (_, index) => `storage-${name}-${index + 1}`),
+  );

@@ -18,7 +18,7 @@ export const cassandraNodesRecover: FinalProperty = {
     const views = world.playing(node);
     const checked = views.length;
     for (const view of views) {
-      const error = findStaleBelief(view, world) ?? findOverdueWork(view);
+      const error = findStaleView(view, world) ?? findOverdueWork(view);
       if (error !== undefined)
         return { verdict: "broken", checked, reason: `${view.address} ${error}` };
     }
@@ -30,7 +30,7 @@ export const cassandraNodesRecover: FinalProperty = {
   },
 };
 
-function findStaleBelief(
+function findStaleView(
   { state, clock }: RoleView<NodeState, unknown>,
   world: World,
 ): string | undefined {

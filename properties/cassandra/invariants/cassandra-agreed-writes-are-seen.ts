@@ -1,3 +1,4 @@
+import type { RequestId } from "../../../sim/client/operation.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { RecentMap } from "../../../sim/parts/recent-map.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
@@ -6,7 +7,11 @@ import type { NodeState, PaxosCall } from "../../../sim/systems/cassandra/state.
 import type { Invariant, Step, Watcher, World } from "../../property.ts";
 import { findLatestProposal } from "../rules/ballots.ts";
 import { latestStamp } from "../rules/later-write.ts";
-import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
+import {
+  type ClusterTracker,
+  getTracker,
+  type TrackedRequest,
+} from "../tracking/cluster-tracker.ts";
 import type { RingView } from "../tracking/ring-tracker.ts";
 
 interface BallotRow {
@@ -19,6 +24,8 @@ interface KeyBallots {
   agreed: BallotRow | undefined;
   /** The latest proposal, with the row that its condition was evaluated on. */
   decided: BallotRow | undefined;
+  /** The latest completed serial read, with the row that it returned. */
+  read?: BallotRow;
   highest: number;
   /** Rounds up to this ballot may have relied on a promise that was lost, or on an outdated ring. */
   excused: number;
@@ -27,6 +34,8 @@ interface KeyBallots {
 interface Round extends RingView {
   readonly acceptors: Set<Address>;
   readonly voters: number;
+  /** The first proposal of the write that this round proposes. */
+  origin?: BallotRow | undefined;
   isCommitted: boolean;
 }
 
@@ -49,6 +58,7 @@ class AgreementWatcher implements Watcher {
   private readonly rounds = new RecentMap<string, Round>(1 << 14);
   private readonly world: World;
   private ring = "";
+  private readonly reads = new RecentMap<RequestId, PaxosCall>(1 << 12);
   private unsafeChanges = 0;
 
   constructor(world: World) {
@@ -88,6 +98,7 @@ class AgreementWatcher implements Watcher {
         error ??= this.commit(state, item, item.ballot);
       }
     }
+    for (const { tracked } of tracker.completed) error ??= this.completeRead(state, tracked);
     return error ?? (tracker.proposed && this.propose(state, tracker.proposed));
   }
 
@@ -97,7 +108,8 @@ class AgreementWatcher implements Watcher {
   ): void {
     const begun = paxos.get(call);
     if (begun === undefined) return;
-    const { key, ballot, serial } = begun;
+    const { key, ballot, serial, request } = begun;
+    if (request.kind === "get") this.reads.set(request.request, begun);
     const known = this.keys.get(key) ?? {
       agreed: undefined,
       decided: undefined,
@@ -123,16 +135,38 @@ class AgreementWatcher implements Watcher {
     const known = this.excuseIfStale(key, round);
     const agreed = { ballot, timestamp: latestStamp(row) };
     if (ballot > (known.agreed?.ballot ?? 0)) known.agreed = agreed;
-    return known.decided && this.compare(state, key, agreed, known.decided);
+    // A serial read that did not see an unfinished write has ruled it out for good.
+    const revived =
+      known.read && round.origin && this.compare(state, key, round.origin, known.read);
+    return revived ?? (known.decided && this.compare(state, key, agreed, known.decided));
+  }
+
+  private completeRead(
+    state: NodeState,
+    { request, key, isSerial }: TrackedRequest,
+  ): string | undefined {
+    const paxos = isSerial ? this.reads.get(request.request) : undefined;
+    const round = paxos && this.rounds.get(`${paxos.ballot} ${key}`);
+    // A LOCAL_SERIAL read need not see the writes of other data centers.
+    if (paxos?.row === undefined || round === undefined || this.tracker.serialQuorums.size > 1)
+      return undefined;
+    const known = this.excuseIfStale(key, round);
+    const read = { ballot: paxos.ballot, timestamp: latestStamp(paxos.row) };
+    if (read.ballot > (known.read?.ballot ?? 0)) known.read = read;
+    return known.agreed && this.compare(state, key, known.agreed, read);
   }
 
   private propose(
     state: NodeState,
-    { key, ballot, row, proposal, isOthers }: PaxosCall,
+    { key, ballot, row, proposal, isOthers, promises }: PaxosCall,
   ): string | undefined {
     const round = this.rounds.get(`${ballot} ${key}`);
     if (round === undefined) return undefined;
     const known = this.excuseIfStale(key, round);
+    const repeated = Math.max(...promises.map(({ accepted }) => accepted?.ballot ?? 0));
+    round.origin = isOthers
+      ? this.rounds.get(`${repeated} ${key}`)?.origin
+      : proposal && { ballot, timestamp: latestStamp(proposal) };
     if (proposal === undefined || row === undefined || isOthers) return undefined;
     const decided = { ballot, timestamp: latestStamp(row) };
     if (ballot > (known.decided?.ballot ?? 0)) known.decided = decided;
@@ -180,6 +214,6 @@ class AgreementWatcher implements Watcher {
     // Paxos state expires after gc_grace_seconds, like tombstones.
     const hasExpired = agreed.timestamp < this.tracker.maxClock - config.gcGrace;
     if (hasExpired || this.tracker.mayBePurged(key, agreed.timestamp, config)) return undefined;
-    return `ballot ${decided.ballot} evaluated its condition on ${key} without the write committed under the earlier ballot ${agreed.ballot}`;
+    return `ballot ${decided.ballot} read ${key} without seeing the write of the earlier ballot ${agreed.ballot}, which has been committed`;
   }
 }

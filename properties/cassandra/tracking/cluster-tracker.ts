@@ -191,7 +191,9 @@ export class ClusterTracker {
     const level = toPlainLevel(named);
     const isSerial = level !== named || ("condition" in request && request.condition !== undefined);
     if (isSerial) {
-      const isLocal = (level === named ? config.serialWrites : named) === "LOCAL_SERIAL";
+      const isLocal =
+        state.setup.cluster.dataCentres.length > 1 &&
+        (level === named ? config.serialWrites : named) === "LOCAL_SERIAL";
       this.serialQuorums.add(isLocal ? state.setup.cluster.places[who.address]!.dataCentre : "all");
     }
     const key = qualifyKey(request);

@@ -1,12 +1,16 @@
 /** Draws short Cassandra runs for `quorate fuzz`. */
 
 import { computeRecoveryTime, computeReplayTime } from "../../../properties/cassandra/timing.ts";
-import { oneIn, pick } from "../../../properties/generators/draw.ts";
+import { oneIn, pick, shuffled, wholeFrom } from "../../../properties/generators/draw.ts";
+import { cut } from "../../../sim/faults/cut.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant } from "../../../sim/kernel/distribution.ts";
-import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { drawAimedFaults } from "../../fuzz/draw-aimed-faults.ts";
+import type { RandomStream } from "../../../sim/kernel/random.ts";
+import { type Duration, ms, seconds, toMs } from "../../../sim/kernel/time.ts";
+import { drawAimedFaults, listStorageMachines } from "../../fuzz/draw-aimed-faults.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import type { Topology } from "../../scenario.ts";
 import { cassandra } from "../cassandra.ts";
 import { drawCluster } from "./fuzz/cluster.ts";
 import { drawTenants } from "./fuzz/tenants.ts";
@@ -34,7 +38,9 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
     duration,
     settle: (settle + ms(200)) as Duration,
     finalReads: ms(600),
-    faults: drawAimedFaults(random, zones, duration),
+    faults: oneIn(random, 4)
+      ? drawFlakyLinks(random, zones, duration)
+      : drawAimedFaults(random, zones, duration),
     swarm: {
       timing: { failover: ms(pick(random, [150, 400])), rebuild: ms(1) },
       // Later writes would overwrite what the last faults left behind.
@@ -44,3 +50,18 @@ export const drawCassandraRun: FuzzGenerator = (random) => {
     },
   };
 };
+
+/** Links that fail for a few milliseconds leave a write or a Paxos proposal on a minority of replicas. */
+function drawFlakyLinks(
+  random: RandomStream,
+  zones: Topology["zones"],
+  duration: Duration,
+): readonly FaultSpec[] {
+  const machines = listStorageMachines(zones);
+  const faults: FaultSpec[] = [];
+  for (let from = 20; from < toMs(duration) - 60; from += wholeFrom(random, 30, 70)) {
+    const [machine, ...others] = shuffled(random, machines);
+    faults.push(cut({ groups: [[machine!], others], from: ms(from), until: ms(from + 40) }));
+  }
+  return faults;
+}

@@ -81,7 +81,11 @@ function drawRequests(
     case "plain":
       return { mix: { get: 3 * sometimes(), put: weight(), delete: sometimes() } };
     case "serial": {
-      const mix = { get: weight(), conditionalPut: weight(), putIfAbsent: sometimes() };
+      const mix = {
+        get: pick(random, [2, 6, 12]),
+        conditionalPut: 3,
+        putIfAbsent: pick(random, [0, 0, 1]),
+      };
       // Linearizability holds only for keys without plain writes.
       return oneIn(random, 3)
         ? { reads: config.serialWrites, mix: { ...mix, delete: sometimes() } }

@@ -1,4 +1,4 @@
-/** Helpers for stores that order writes by wall-clock timestamps. */
+/** Separates lost writes from those that a leaderless store reorders by design. */
 
 import type { History, Operation } from "../sim/client/history.ts";
 import type { FaultSpec } from "../sim/faults/schedule.ts";
@@ -31,3 +31,6 @@ export const isLossExplainedBy = (
   lostInParts({
     operations: history.operations.map((each) => (each.kind === "get" ? each : relax(each))),
   }).length === 0;
+
+export const findDeletedKeys = ({ operations }: History): ReadonlySet<string> =>
+  new Set(operations.filter(({ kind }) => kind === "delete").map(({ key }) => key));

@@ -1,0 +1,143 @@
+import test from "ava";
+import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
+import { cassandraWritesReachTheirLevel } from "../../../properties/cassandra/invariants/cassandra-writes-reach-their-level.ts";
+import {
+  computeQuorum,
+  countOverlap,
+  doOverlap,
+} from "../../../properties/cassandra/rules/enough-copies.ts";
+import { readAcknowledged, type WrittenRow } from "../../../properties/cassandra/written.ts";
+import type { Invariant } from "../../../properties/property.ts";
+import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
+import { uniformKeys } from "../../../sim/client/keys.ts";
+import { crash } from "../../../sim/faults/crash.ts";
+import { duplication } from "../../../sim/faults/duplication.ts";
+import { packetLoss } from "../../../sim/faults/packet-loss.ts";
+import { reordering } from "../../../sim/faults/reordering.ts";
+import { wipe } from "../../../sim/faults/wipe.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { readLevels, writeLevels } from "../../../sim/systems/cassandra/levels.ts";
+import {
+  between,
+  createWorkload,
+  findCheck,
+  listFailures,
+  runExplicit,
+} from "../../fuzz/explicit-run.test-helper.ts";
+import { holds } from "../../scenario.ts";
+import { cassandra } from "../cassandra.ts";
+
+const duplicates = duplication({ share: 0.3, ...between(0, 2_000) });
+const late = reordering({ share: 0.3, delay: ms(40), ...between(0, 2_000) });
+const readsAndWrites = createWorkload({ get: 1, put: 1 }, {}, 200);
+const lossy = packetLoss({ share: 0.1, ...between(500, 2_000) });
+const earlyWipe = wipe({ machine: "storage-a-1", ...between(100, 110) });
+
+test("a write that is duplicated reaches its level, even if it is executed twice", (t) => {
+  for (const system of [cassandra(), cassandra({ bugs: ["no-duplicate-filter"] })]) {
+    const result = runExplicit({
+      system,
+      workload: createWorkload({ get: 1, put: 4 }, {}, 40),
+      faults: [duplicates],
+    });
+    t.like(findCheck(result, "cassandra-writes-reach-their-level"), { verdict: "holds" });
+  }
+});
+
+test("duplicated conditional writes are linearizable only with the duplicate filter", (t) => {
+  const run = {
+    workload: createWorkload(
+      { get: 1, conditionalPut: 4 },
+      { reads: "SERIAL", keys: uniformKeys({ keys: 30 }) },
+      60,
+    ),
+    faults: [duplicates, late],
+  };
+  const verdicts = (system: SystemUnderTest) =>
+    [1, 2, 3].map(
+      (seed) => findCheck(runExplicit({ system, ...run }, seed), "linearizable")?.verdict,
+    );
+  t.deepEqual(verdicts(cassandra()), ["holds", "holds", "holds"]);
+  t.true(verdicts(cassandra({ bugs: ["no-duplicate-filter"] })).includes("broken"));
+});
+
+for (const [situation, config, faults] of [
+  ["after a wipe", {}, [earlyWipe]],
+  ["with a TTL", { timeToLive: seconds(1) }, []],
+  ["across data centers", { zonesAre: "data-centres", copies: 1 }, []],
+] as const) {
+  test(`stale quorum reads are detected ${situation}`, (t) => {
+    const run = { workload: readsAndWrites, faults: [...faults, lossy] };
+    const buggy = runExplicit({
+      system: cassandra({ ...config, bugs: ["digests-not-compared"] }),
+      ...run,
+    });
+    t.like(findCheck(buggy, "cassandra-reads-see-acknowledged"), { verdict: "broken" });
+    const correct = runExplicit({ system: cassandra(config), ...run });
+    t.deepEqual(listFailures(correct), []);
+    t.true(findCheck(correct, "cassandra-reads-see-acknowledged")!.checked > 100);
+  });
+}
+
+test("a Paxos bug is detected after a wipe", (t) => {
+  const workload = createWorkload({ conditionalIncrement: 1 }, { reads: "SERIAL" });
+  const system = cassandra({ clockError: ms(0), bugs: ["half-done-left-alone"] });
+  const check = findCheck(
+    runExplicit({ system, workload, faults: [earlyWipe, lossy] }),
+    "cassandra-agreed-writes-are-seen",
+  )!;
+  t.is(check.verdict, "broken");
+  t.true(check.at! > earlyWipe.until);
+});
+
+test("wiping every disk exempts durability and raises no alarm", (t) => {
+  const faults = ["a", "b", "c"].map((zone) =>
+    wipe({ machine: `storage-${zone}-1`, ...between(1_900, 2_000) }),
+  );
+  const result = runExplicit({ system: cassandra(), workload: readsAndWrites, faults });
+  t.deepEqual(listFailures(result), []);
+  t.regex(
+    result.evidence!.skipped.find(({ name }) => name === "acknowledged-writes-survive")!.reason,
+    /disk/,
+  );
+});
+
+test("a convergence failure names the machines", (t) => {
+  const result = runExplicit({
+    system: cassandra({ hints: false, readRepair: "NONE" }),
+    workload: createWorkload({ put: 1 }),
+    faults: [crash({ machine: "storage-b-1", ...between(1_000, 2_000) })],
+    client: { retries: false },
+    expect: [holds(cassandraReplicasConverge)],
+  });
+  t.regex(
+    findCheck(result, "cassandra-replicas-converge")!.reason,
+    /on storage-.* but .* on storage-/,
+  );
+});
+
+test("a custom invariant can read the acknowledged writes", (t) => {
+  const written: WrittenRow[] = [];
+  const collector: Invariant = {
+    ...cassandraWritesReachTheirLevel,
+    watch(world) {
+      const read = readAcknowledged(world);
+      return { checked: 1, after: (step) => void written.push(...[read(step) ?? []].flat()) };
+    },
+  };
+  const result = runExplicit({
+    system: underTest(cassandra(), { invariants: [collector] }),
+    workload: createWorkload({ put: 1 }),
+  });
+  t.is(written.length, result.measures.acknowledged!.value);
+  t.true(written.every(({ level, row }) => level === "QUORUM" && row.cells.length === 1));
+});
+
+test("both overlap rules agree within one data center", (t) => {
+  for (const read of readLevels) {
+    for (const write of writeLevels) {
+      const overlap = countOverlap(computeQuorum(read, 3, 1, 0), computeQuorum(write, 3, 1, 0), 3);
+      t.is(overlap > 0, doOverlap(read, write, 3), `${read}, ${write}`);
+    }
+  }
+});

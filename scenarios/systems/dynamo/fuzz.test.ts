@@ -1,0 +1,17 @@
+import test from "ava";
+import { findFirstFailure } from "../../fuzz/explicit-run.test-helper.ts";
+import { drawDynamoRun } from "./fuzz.ts";
+
+test("generated Dynamo runs hold", (t) => {
+  t.is(findFirstFailure(drawDynamoRun, 5), undefined);
+});
+
+test("100 generated Dynamo runs hold [long]", (t) => {
+  t.is(findFirstFailure(drawDynamoRun, 100), undefined);
+});
+
+for (const bug of ["hint-forgotten-when-sent", "one-answer-is-enough", "half-of-the-tree"]) {
+  test(`fuzzing Dynamo finds ${bug}`, (t) => {
+    t.like(findFirstFailure(drawDynamoRun, 30, { bug }), { verdict: "broken" });
+  });
+}

@@ -1,0 +1,58 @@
+import test from "ava";
+import { duplication } from "../../../sim/faults/duplication.ts";
+import { packetLoss } from "../../../sim/faults/packet-loss.ts";
+import { pause } from "../../../sim/faults/pause.ts";
+import { wipe } from "../../../sim/faults/wipe.ts";
+import { ms } from "../../../sim/kernel/time.ts";
+import type { Config } from "../../../sim/systems/dynamo/settings.ts";
+import {
+  between,
+  createTopology,
+  createWorkload,
+  findCheck,
+  listFailures,
+  runExplicit,
+} from "../../fuzz/explicit-run.test-helper.ts";
+import { dynamo } from "../dynamo.ts";
+
+const quick: Partial<Config> = { gossipEvery: ms(30), probeEvery: ms(100), handOffEvery: ms(100) };
+const workload = createWorkload({ get: 1, put: 2 });
+const topology = createTopology(2, 2, 2);
+
+test("two machines that join at once both stay on the ring", (t) => {
+  const result = runExplicit({
+    system: dynamo({ ...quick, joining: 2, joinAfter: ms(500) }),
+    topology,
+    workload,
+    faults: [pause({ machine: "storage-c-2", ...between(490, 800) })],
+  });
+  t.like(findCheck(result, "dynamo-ring-is-known"), { verdict: "holds" });
+});
+
+for (const [how, extra] of [
+  ["forwarded twice", []],
+  ["duplicated", [duplication({ share: 0.5, ...between(0, 2_000) })]],
+] as const) {
+  test(`a write that is ${how} is never both rejected and stored`, (t) => {
+    const result = runExplicit({
+      system: dynamo({ ...quick, sloppyQuorum: false }),
+      topology,
+      workload: createWorkload({ put: 1 }, {}, 200),
+      faults: [packetLoss({ share: 0.35, ...between(0, 2_000) }), ...extra],
+    });
+    t.like(findCheck(result, "dynamo-rejections-are-justified"), { verdict: "holds" });
+  });
+}
+
+test("writes are checked again after W disks were wiped", (t) => {
+  const faults = ["a", "b", "c"].map((zone) =>
+    wipe({ machine: `storage-${zone}-1`, ...between(100, 110) }),
+  );
+  t.deepEqual(listFailures(runExplicit({ system: dynamo(), workload, faults })), []);
+  const buggy = runExplicit({
+    system: dynamo({ bugs: ["latest-sibling-kept"] }),
+    workload,
+    faults,
+  });
+  t.like(findCheck(buggy, "dynamo-keeps-acknowledged"), { verdict: "broken" });
+});

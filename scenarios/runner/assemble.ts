@@ -83,7 +83,9 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
   const bare = system.deploy({ zones, clients, stored });
   const deployment = { ...bare, machines: [...bare.machines, ...machinesOf(clientGroups)] };
   const planned = chosen.faults ?? scenario.faults;
-  const drawn = randomFaultsOf(scenario, bare, duration, changes.seed, { timing, planned });
+  // A scenario that combines planned and random faults itself gets every fault that is drawn.
+  const context = chosen.modified === undefined ? { timing } : { timing, planned };
+  const drawn = randomFaultsOf(scenario, bare, duration, changes.seed, context);
   const schedule = [...planned, ...drawn];
   const zoneNames = zones.map(({ name }) => name);
   refuseUnknownPromises(chosen.expect);

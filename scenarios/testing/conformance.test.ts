@@ -59,7 +59,8 @@ test("an isolation that promises more than it keeps does not conform", (t) => {
   const boasting = underTest(store, store.checks, { ...driverOf(store), isolation });
   const { verdict, reason } = conformanceOf(boasting, { seeds: 1 }).at(-1)!;
   t.is(verdict, "broken", reason);
-  t.regex(reason, /lost-update/);
+  // Its unlocked writes are not logged either, so a crash makes it reuse their versions.
+  t.regex(reason, /^(lost-update|duplicate-writes)/);
 });
 
 test("a store that answers before its disk has the write does not conform", (t) => {

@@ -25,6 +25,7 @@ for (const words of [
   ["check"],
   ["export"],
   ["new"],
+  ["fuzz"],
   ["stored"],
   ["site"],
   ["completion"],

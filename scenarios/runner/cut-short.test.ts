@@ -28,7 +28,7 @@ test("what speaks of the whole length is not asked, and what holds at any length
   const names = cutShort(leaderCrash, seconds(3)).cases[0]!.expect.map(
     ({ property }) => property.name,
   );
-  t.deepEqual(names, ["acknowledged-writes-survive", "linearizable"]);
+  t.deepEqual(names, ["acknowledged-writes-survive", "linearizable", "replicas-converge"]);
 });
 
 test("tenants that would come later do not come", (t) => {

@@ -36,6 +36,8 @@ interface State {
   readonly open: Map<number, Put[] | undefined>;
   /** Who holds each key. */
   readonly locks: Map<string, number>;
+  /** The network may deliver a request twice. */
+  readonly received: Set<number>;
   waiting: { readonly from: Address; readonly asked: Asked }[];
 }
 
@@ -50,7 +52,13 @@ const server: Role<State, Asked | Response, Logged, object> = {
   start(_self, _setup, { records }) {
     const store = emptyStore();
     for (const put of records.flatMap(({ puts }) => puts)) carryOut(store, put);
-    return { store, open: new Map(), locks: new Map(), waiting: [] };
+    return {
+      store,
+      open: new Map(),
+      locks: new Map(),
+      received: new Set(records.map(({ request }) => request)),
+      waiting: [],
+    };
   },
   handle(state, event, effects) {
     if (event.kind === "timer") release(state, Number(event.timer), effects);
@@ -65,6 +73,8 @@ const server: Role<State, Asked | Response, Logged, object> = {
       effects.send(client, { kind: "done", ...answer, request });
       release(state, transaction, effects);
     } else if (event.kind === "message" && "key" in event.message) {
+      if (state.received.has(event.message.request)) return;
+      state.received.add(event.message.request);
       serve(state, event.from, event.message, effects);
     }
   },

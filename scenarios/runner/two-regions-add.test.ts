@@ -1,9 +1,9 @@
 import test from "ava";
 import { writtenWorkload } from "../../properties/generators/workloads.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import { fleet } from "../../sim/systems/dynamodb/fleet.ts";
 import { overRegions } from "../../sim/systems/dynamodb/hardware.ts";
 import { scenario } from "../scenario.ts";
+import { fleet } from "../systems/dynamodb.ts";
 import { simulate } from "../testing/simulate.ts";
 
 const add = (region: string, at: number) => ({

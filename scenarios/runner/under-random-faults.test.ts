@@ -15,10 +15,17 @@ test("random faults come on top of a scenario's own faults, and are the seed's",
   t.true(new Set(found).size > 1);
 });
 
-test("what a scenario claims is not asked under random faults, and bugs are left out", (t) => {
+test("random faults drop numeric expectations and control runs, but not a bug that is expected to pass", (t) => {
   const [sound] = leaderCrash.cases;
   const wrong = { ...sound!, name: "wrong", system: dynamodb({ bugs: ["no-lease-wait"] }) };
-  const { cases } = underRandomFaults({ ...leaderCrash, cases: [sound!, wrong] }, 1);
-  t.is(cases.length, 1);
-  t.deepEqual(cases[0]!.expect, []);
+  const control = { ...wrong, name: "control", breaksInvariants: { "lease-exclusion": "a bug" } };
+  const { cases } = underRandomFaults({ ...leaderCrash, cases: [sound!, wrong, control] }, 1);
+  t.deepEqual(
+    cases.map(({ name }) => name),
+    [undefined, "wrong"],
+  );
+  t.deepEqual(
+    cases[0]!.expect.map(({ property }) => property.name),
+    ["acknowledged-writes-survive", "linearizable", "replicas-converge"],
+  );
 });

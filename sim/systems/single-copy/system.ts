@@ -22,6 +22,8 @@ interface Logged {
 
 interface StoreState extends ItemStore {
   readonly bugs: readonly Bug[];
+  /** The writes in the log or on their way to it. The network may deliver a request twice. */
+  readonly received: Set<number>;
   /** For a bug alone: what reads see, and the write that it lacks. */
   readonly late: { readonly copy: ItemStore; missing: Write | undefined };
 }
@@ -34,7 +36,8 @@ export const store: Role<StoreState, Request | Response, Logged, Config> = {
   start(_self, { bugs }, { records }) {
     const survived = bugs.includes("last-write-lost-at-restart") ? records.slice(0, -1) : records;
     const late = { copy: replayed(survived), missing: undefined };
-    return { ...replayed(survived), bugs, late };
+    const received = new Set<number>(records.map(({ write }) => write.request));
+    return { ...replayed(survived), bugs, received, late };
   },
   handle(state, event, effects) {
     const isEarly = state.bugs.includes("answer-before-the-disk");
@@ -45,6 +48,8 @@ export const store: Role<StoreState, Request | Response, Logged, Config> = {
     } else if (event.kind === "message" && "key" in event.message) {
       const { from: client, message: request } = event;
       if (request.kind === "put" || request.kind === "update" || request.kind === "delete") {
+        if (state.received.has(request.request)) return;
+        state.received.add(request.request);
         effects.persist({ client, write: request }, "bytes" in request ? request.bytes : 0);
         if (isEarly) effects.send(client, written(state, request));
       } else {

@@ -10,7 +10,7 @@ for (const [system, name, message, status] of [
   ["mongodb", "a-new-primary-for-mongodb", /batch \d+\.\d+/, "secondary"],
   ["relational", "a-report-on-a-standby", /received \d+, on disk \d+/, "standby"],
   ["dns-2025", "dns-outage-of-2025", /newest plan \d+/, "no address"],
-  ["metadata-2015", "metadata-storm-of-2015", /for server \d+/, "serving"],
+  ["metadata-2015", "metadata-storm-of-2015", /: answer \d+/, "serving"],
 ] as const) {
   test(`a trace of ${system} describes its messages`, async (t) => {
     const { out } = await desk(t)

@@ -121,3 +121,8 @@ test("pinned draws of an edited file take effect, and mistakes in them are repor
   t.is(code, 1, "a fixed assertion has no row in the result, but is a valid check");
   t.regex(out, /assertions no longer fails/);
 });
+
+test("a failure that the injected bug did not cause is reported as such", async (t) => {
+  const { out } = await desk(t).type("shrink", "two-breaks", ...wrong.slice(2), "--property", "always-broken");
+  t.regex(out, /\nThe check also fails without the injected bug\.\n/);
+});

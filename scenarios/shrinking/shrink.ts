@@ -23,6 +23,8 @@ export interface Shrunk extends Breach {
   readonly runs: number;
   /** The search ended within its budget, so the check passes without any one of the faults. */
   readonly isMinimal: boolean;
+  /** A bug was injected, but it is not the cause of this failure. */
+  readonly failsWithoutBug?: true;
 }
 
 export interface Size {
@@ -60,7 +62,8 @@ export function shrink(
     faults: assembled.schedule.length,
     length: assembled.phases.loadEnds,
   };
-  return { ...search.best, before, runs: trials.runs, isMinimal };
+const isUnrelated = hasInjectedBug(target) && !recorded.needsBug && failsWithoutBug(search.best.script, trials);
+  return { ...search.best, before, runs: trials.runs, isMinimal, ...(isUnrelated && { failsWithoutBug: true }) };
 }
 
 /** Cheap passes that remove a lot come first, because they make every later trial cheaper. */

@@ -5,7 +5,7 @@ import type { ScriptOperation } from "./script.ts";
 import type { Breach, Target, Trials } from "./trial.ts";
 
 /**
- * Removes requests: first all that the failure does not mention, then whole groups, then chunks.
+ * Removes requests in ever smaller chunks.
  *
  * @param maxChunks limits the effort; see `removeChunks`
  */
@@ -16,30 +16,18 @@ export function shrinkOperations(
   maxChunks?: number,
 ): Breach {
   const reduction = new Reduction(breach, trials);
-  const keep = (operations: readonly ScriptOperation[]): boolean =>
-    operations.length < reduction.script.operations.length && reduction.attempt({ operations });
-  if (breach.script.operations.length > fewEnough) guessRelevant(breach).some(keep);
-  for (const groupName of groupings) {
-    const { operations } = reduction.script;
-    const groups = [...new Set(operations.map(groupName))];
-    if (operations.length <= Math.max(fewEnough, 2 * groups.length)) continue;
-    removeChunks(
-      groups,
-      (kept) => keep(operations.filter((each) => kept.includes(groupName(each)))),
-      8,
-    );
-  }
-  removeChunks(reduction.script.operations, keep, maxChunks);
+  removeChunks(breach.script.operations, (operations) => reduction.attempt({ operations }), maxChunks);
   return reduction.best;
 }
 
-/** With this few requests, guessing saves no trials. */
-const fewEnough = 8;
-
-const groupings: readonly ((operation: ScriptOperation) => string)[] = [
-  ({ call }) => call.kind,
-  ({ call }) => call.key,
-];
+/** Tries to remove, in one step, all requests that the failure does not mention. */
+export function keepMentioned(breach: Breach, _target: Target, trials: Trials): Breach {
+  const reduction = new Reduction(breach, trials);
+  guessRelevant(breach)
+    .filter(({ length }) => length < breach.script.operations.length)
+    .some((operations) => reduction.attempt({ operations }));
+  return reduction.best;
+}
 
 /** The requests that the check names, and then all requests for their keys. */
 function guessRelevant({ script: { operations }, found }: Breach): (readonly ScriptOperation[])[] {

@@ -18,9 +18,9 @@ export function endEarlier(breach: Breach, _target: Target, trials: Trials): Bre
   const { script, found } = breach;
   const reduction = new Reduction(breach, trials);
   const last = listStarts(script).reduce((max, start) => Math.max(max, start), 0);
-  [last + ms(1), (found.at ?? script.length) + ms(1), last + seconds(1)]
+  [last / 2, (3 * last) / 4, last + ms(1), (found.at ?? script.length) + ms(1), last + seconds(1)]
     .map((end) => ms(Math.ceil(end / 1_000)))
-    .filter((length) => length < script.length)
+    .filter((length) => length > 0 && length < script.length)
     .sort((one, other) => one - other)
     .some((length) =>
       reduction.attempt({

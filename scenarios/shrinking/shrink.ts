@@ -11,7 +11,7 @@ import { pinDraws } from "./pin-draws.ts";
 import { failsWithoutBug, type Pass, Search } from "./search.ts";
 import { reseed, unpinEach, unpinGroups, unpinUnused } from "./shrink-draws.ts";
 import { removeFaults, shrinkFaults } from "./shrink-faults.ts";
-import { shrinkOperations } from "./shrink-operations.ts";
+import { keepMentioned, shrinkOperations } from "./shrink-operations.ts";
 import { shrinkPlaces } from "./shrink-places.ts";
 import { endEarlier, shrinkTime } from "./shrink-time.ts";
 import { type Breach, hasInjectedBug, type Target, type Trials, trialsOf } from "./trial.ts";
@@ -68,8 +68,8 @@ const isUnrelated = hasInjectedBug(target) && !recorded.needsBug && failsWithout
 
 /** Cheap passes that remove a lot come first, because they make every later trial cheaper. */
 function minimize(search: Search, trials: Trials): void {
-  const coarse: Pass = (...parts) => shrinkOperations(...parts, 8);
-  search.apply([repeat([endEarlier, coarse, removeFaults, unpinUnused, unpinGroups])]);
+  const coarse: Pass = (...parts) => shrinkOperations(...parts, 16);
+  search.apply([repeat([keepMentioned, endEarlier, removeFaults, coarse, unpinUnused, unpinGroups])]);
   do {
     search.apply([
       repeat([shrinkOperations, removeFaults, endEarlier, unpinUnused, unpinGroups, reseed]),

@@ -123,6 +123,12 @@ test("pinned draws of an edited file take effect, and mistakes in them are repor
 });
 
 test("a failure that the injected bug did not cause is reported as such", async (t) => {
-  const { out } = await desk(t).type("shrink", "two-breaks", ...wrong.slice(2), "--property", "always-broken");
+  const { out } = await desk(t).type(
+    "shrink",
+    "two-breaks",
+    ...wrong.slice(2),
+    "--property",
+    "always-broken",
+  );
   t.regex(out, /\nThe check also fails without the injected bug\.\n/);
 });

@@ -54,7 +54,7 @@ export interface ScenarioFile {
   readonly settle: number;
   /** Shrinking ran out of budget. */
   readonly isUnfinished?: true;
-readonly failsWithoutBug?: true;
+  readonly failsWithoutBug?: true;
   /** The seed of all draws that are not pinned. Absent: the run uses sequential random streams. */
   readonly drawSeed?: number;
   readonly pinnedDraws?: readonly (Draw & { readonly says?: string })[];
@@ -113,7 +113,7 @@ export function scenarioFile(
     length,
     settle,
     ...(!isMinimal && { isUnfinished: true }),
-...(shrunk.failsWithoutBug && { failsWithoutBug: true }),
+    ...(shrunk.failsWithoutBug && { failsWithoutBug: true }),
     ...(draws && {
       drawSeed: draws.seed,
       pinnedDraws: draws.pinned.map((draw) => ({

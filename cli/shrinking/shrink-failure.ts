@@ -47,7 +47,7 @@ export function shrunkText(file: ScenarioFile): string {
   const lines = [
     ...describeScript(scriptOf(file), shrunkFrom, (index) => faults[index]!.necessary),
     `  ${breaks.property} fails: ${breaks.reason}`,
-...(file.failsWithoutBug ? ["The check also fails without the injected bug."] : []),
+    ...(file.failsWithoutBug ? ["The check also fails without the injected bug."] : []),
     ...(file.isUnfinished
       ? ["Shrinking reached its event limit, so a smaller run may exist."]
       : []),

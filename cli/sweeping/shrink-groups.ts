@@ -16,6 +16,9 @@ export interface ShrunkGroup {
 /** Events of all trials for one failure: less than for one that somebody asked for by name. */
 const budget = 10_000_000;
 
+/** Fuzz runs are short, so this allows a few hundred trials. */
+const fuzzBudget = 1_500_000;
+
 /** The first failures of as many kinds are shrunk. */
 const mostGroups = 5;
 
@@ -37,7 +40,8 @@ export async function shrinkGroups(
     const scenario = await findScenario(io, group.scenario);
     const chosen = faults === undefined ? {} : { faults };
     const failure = { ...group, seed, at, ...chosen };
-    const file = shrinkFailure(scenario, plan.manner, failure, budget);
+    const events = scenario.generate === undefined ? budget : fuzzBudget;
+    const file = shrinkFailure(scenario, plan.manner, failure, events);
     if (file === undefined) continue;
     const path = join(folder, fileNameOf(file));
     writeScenarioFile(io, path, file);

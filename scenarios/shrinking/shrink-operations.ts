@@ -16,7 +16,11 @@ export function shrinkOperations(
   maxChunks?: number,
 ): Breach {
   const reduction = new Reduction(breach, trials);
-  removeChunks(breach.script.operations, (operations) => reduction.attempt({ operations }), maxChunks);
+  removeChunks(
+    breach.script.operations,
+    (operations) => reduction.attempt({ operations }),
+    maxChunks,
+  );
   return reduction.best;
 }
 

@@ -62,14 +62,23 @@ export function shrink(
     faults: assembled.schedule.length,
     length: assembled.phases.loadEnds,
   };
-const isUnrelated = hasInjectedBug(target) && !recorded.needsBug && failsWithoutBug(search.best.script, trials);
-  return { ...search.best, before, runs: trials.runs, isMinimal, ...(isUnrelated && { failsWithoutBug: true }) };
+  const isUnrelated =
+    hasInjectedBug(target) && !recorded.needsBug && failsWithoutBug(search.best.script, trials);
+  return {
+    ...search.best,
+    before,
+    runs: trials.runs,
+    isMinimal,
+    ...(isUnrelated && { failsWithoutBug: true }),
+  };
 }
 
 /** Cheap passes that remove a lot come first, because they make every later trial cheaper. */
 function minimize(search: Search, trials: Trials): void {
   const coarse: Pass = (...parts) => shrinkOperations(...parts, 16);
-  search.apply([repeat([keepMentioned, endEarlier, removeFaults, coarse, unpinUnused, unpinGroups])]);
+  search.apply([
+    repeat([keepMentioned, endEarlier, removeFaults, coarse, unpinUnused, unpinGroups]),
+  ]);
   do {
     search.apply([
       repeat([shrinkOperations, removeFaults, endEarlier, unpinUnused, unpinGroups, reseed]),

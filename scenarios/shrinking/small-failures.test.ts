@@ -1,14 +1,23 @@
 import test from "ava";
+import { recoversAfterHealing } from "../../properties/histories/recovers-after-healing.ts";
+import { crash } from "../../sim/faults/crash.ts";
+import type { AnyRole } from "../../sim/kernel/role.ts";
+import { cassandra } from "../systems/cassandra.ts";
 import {
   BrokenPromise,
   dynamodb,
   everySeedHolds,
   type HistoryProperty,
   holds,
+  linearizable,
   ms,
+  openLoop,
+  poisson,
   type Scenario,
+  type System,
   seconds,
   simulate,
+  uniformKeys,
 } from "../testing/api.ts";
 import { abd } from "./abd.test-helper.ts";
 import { describeScript } from "./script-text.ts";
@@ -57,6 +66,33 @@ test("error.least carries its draws, so it fails again, also in check mode [long
   t.is(simulate(least, { seed: 42, check: true }).verdict, "broken");
 });
 
+test("a duplicated Cassandra request among many faults shrinks to at most two faults [long]", (t) => {
+  const system = cassandra({
+    gossipEvery: ms(300),
+    hintsEvery: seconds(1),
+    repairEvery: seconds(3),
+  });
+  const scenario: Scenario = {
+    ...abd,
+    workload: openLoop({
+      arrivals: poisson({ perSecond: 30 }),
+      mix: { get: 0.5, conditionalPut: 0.5 },
+      reads: "SERIAL",
+      keys: uniformKeys({ keys: 3 }),
+    }),
+    swarm: { intensity: 8 },
+    duration: seconds(16),
+    settle: seconds(12),
+    cases: [{ system, expect: [holds(linearizable)] }],
+  };
+  const { script, before } = shrinkRun(scenario, "linearizable", 50_013, {
+    bug: "no-duplicate-filter",
+  })!;
+  t.true(before.faults > 10);
+  t.true(script.faults.length <= 2 && script.operations.length <= 3);
+  t.true(script.faults.some(({ kind }) => kind === "duplication"));
+});
+
 /** Fails when writes are too fast to be replicated, but also, wrongly, when there are few writes. */
 const slowWrites: HistoryProperty = {
   kind: "history",
@@ -99,4 +135,34 @@ test("a failure is never shrunk into one that also occurs without the injected b
 test("a numeric expectation is not shrunk without a run to compare with", (t) => {
   const nearZones = { ...farZones({ ...slowWrites, isNumeric: true }), topology: abd.topology };
   t.is(shrinkRun(nearZones, "slow-writes", 1), undefined);
+});
+
+test("a failure to recover keeps its crash, its machines and its recovery time", (t) => {
+  const correct = abd.cases[0]!.system;
+  const hangAfterRestart = (role: AnyRole): AnyRole => ({
+    ...role,
+    start: (self, setup, disk, ...rest) =>
+      disk.restarted ? { hangs: true } : role.start(self, setup, disk, ...rest),
+    handle: (state, ...rest) => (state.hangs ? undefined : role.handle(state, ...rest)),
+  });
+  const system: System = {
+    ...correct,
+    deploy(plan) {
+      const { placements, ...rest } = correct.deploy(plan);
+      return {
+        ...rest,
+        placements: placements.map((each) => ({ ...each, role: hangAfterRestart(each.role) })),
+      };
+    },
+  };
+  const scenario: Scenario = {
+    ...abd,
+    duration: seconds(1),
+    faults: [crash({ machine: "node-a", from: ms(300), until: ms(500) })],
+    cases: [{ system, expect: [holds(recoversAfterHealing)] }],
+  };
+  const { script } = shrinkRun(scenario, recoversAfterHealing.name, 1)!;
+  t.deepEqual([script.operations.length, script.faults.length], [1, 1]);
+  t.true(script.zones.every(({ machines }) => machines === 1));
+  t.is(script.length + script.settle, seconds(11));
 });

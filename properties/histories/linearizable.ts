@@ -1,3 +1,4 @@
+import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { isPaged, isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
 import { type SimTime, toSeconds } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/condition.ts";
@@ -21,7 +22,16 @@ export const linearizable: HistoryProperty = {
     "Writes and strong reads of a key take effect one after the other, each between its call and its answer.",
   source: "Herlihy and Wing 1990; claim R3",
 
-  judge({ operations }) {
+judge: ({ operations }) => checkHistory(operations),
+};
+
+/** Returns an item's writes in the order of the system's final log. */
+type LogReader = (item: string) => readonly LoggedWrite[];
+
+/** The same check. It searches only where the log's own order is not legal. */
+export const linearizableGivenLog = (readLog: LogReader): HistoryProperty => ({ ...linearizable, judge: ({ operations }) => checkHistory(operations, readLog) });
+
+function checkHistory(operations: readonly Operation[], readLog?: LogReader): Finding {
     const parts = partsOf(operations);
     const checked = parts.reduce((sum, { calls }) => sum + calls.length, 0);
     if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to judge was asked" };
@@ -32,7 +42,10 @@ export const linearizable: HistoryProperty = {
         reason: "no linearizable read or conditional write completed",
       };
     }
-    const answer = checkWithoutUnloggedWrites(operations) ?? check(parts, keyValue);
+    const firstAttempts = new Map<number, number>();
+for (const { request, retryOf } of readLog ? operations : []) if (retryOf !== undefined) firstAttempts.set(request, retryOf);
+const open = parts.filter((part) => readLog === undefined || !isLegalInLoggedOrder(part, readLog(part.name), firstAttempts));
+const answer = checkWithoutUnloggedWrites(operations) ?? check(open, keyValue);
     switch (answer.verdict) {
       case "holds":
         return {
@@ -49,14 +62,13 @@ export const linearizable: HistoryProperty = {
       case "broken":
         return describe(
           explain(
-            answer.broken.map((index) => parts[index]!),
+            answer.broken.map((index) => open[index]!),
             keyValue,
           ),
           checked,
         );
     }
-  },
-};
+}
 
 /**
  * Each increment with an unknown outcome doubles the search. Such a write need not have happened, so a

@@ -1,5 +1,6 @@
 /** What MongoDB guarantees to clients. The invariants check each request at its own concern in every run. */
 
+import { readFinalLog } from "./final-log.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
@@ -7,7 +8,7 @@ import { clientDriver } from "../../sim/systems/mongodb/client-driver.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../histories/linearizable.ts";
+import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { neverBackInTime } from "../histories/never-back-in-time.ts";
 import { queriesAgree } from "../histories/queries-agree.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
@@ -60,6 +61,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
   {
     kind: "linearizability",
     property: onRewrittenHistory(linearizable, withStrongWrites),
+withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), withStrongWrites),
     scope: `read concern linearizable with ${majorityScope}`,
     exemption: explainRollback,
   },

@@ -19,6 +19,8 @@ interface Branch {
 interface DocumentVersion {
   readonly at: number;
   readonly change: Change;
+/** When it was written, which orders the writes of different shards. */
+readonly now: number;
 }
 
 export class OplogTree {
@@ -46,7 +48,7 @@ export class OplogTree {
   }
 
   /** Adds the entries that a primary has written since the last call. */
-  record({ last, terms, log, leading, term }: Readonly<MemberState>): void {
+  record({ last, terms, log, leading, term }: Readonly<MemberState>, now: number): void {
     if (leading === undefined || termPart(last) !== term) return;
     let branch = this.branches.get(term);
     if (branch === undefined) {
@@ -61,7 +63,7 @@ export class OplogTree {
       for (const change of entry.changes) {
         const versions = this.versions.get(change.key) ?? [];
         this.versions.set(change.key, versions);
-        versions.push({ at: timeOf(entry), change });
+        versions.push({ at: timeOf(entry), change, now });
       }
     }
   }
@@ -93,7 +95,11 @@ export class OplogTree {
     return this.versions.get(key)?.findLast(({ at }) => this.contains(last, at));
   }
 
-  keys(): Iterable<string> {
+  listWrites(key: string, last: number): readonly DocumentVersion[] {
+return this.versions.get(key)?.filter(({ at }) => this.contains(last, at)) ?? [];
+}
+
+keys(): Iterable<string> {
     return this.versions.keys();
   }
 }
@@ -109,7 +115,7 @@ export function trackOplogs(world: World): (member: RoleView<MemberState, unknow
     const { state } = member;
     let tree = trees.get(setName(state));
     if (tree === undefined) trees.set(setName(state), (tree = new OplogTree()));
-    tree.record(state);
+    tree.record(state, world.now);
     if (!state.setup.config.majorityJournaled) tree.recordCrashes(member);
     return tree;
   };

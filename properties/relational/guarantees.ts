@@ -1,5 +1,6 @@
 /** What the relational database guarantees to clients. The invariants check each isolation and commit level in every run. */
 
+import { readFinalLog } from "./final-log.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { endOf } from "../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
@@ -7,7 +8,7 @@ import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../histories/linearizable.ts";
+import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
@@ -62,6 +63,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
   {
     kind: "linearizability",
     property: onRewrittenHistory(linearizable, asPrimaryHistory),
+withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
     scope: `reads on the primary, with fencing and a clock error below 5% of lockLasts, and ${commitScope}`,
     exemption: (run) => explainLostCommits(run) ?? explainStaleReads(run),
     covers: ["strong-reads-never-go-back", "queries-agree", "scans-are-whole"],

@@ -63,7 +63,7 @@ export function selectChecks(
   const checked = new Set(guarantees.map(({ property }) => property.name));
   return {
     expect,
-    guarantees: guarantees.map(({ property }) => holds(property)),
+    guarantees: guarantees.map((each) => holds(each.withHints?.(run) ?? each.property)),
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };
 }

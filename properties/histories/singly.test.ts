@@ -121,3 +121,23 @@ test("without positions, values tell whether transactions are serializable, or t
   t.is(verdict, "unknown");
   t.regex(reason, /neither do their values/);
 });
+
+test("a rejected retry leaves the outcome of an unanswered attempt open", (t) => {
+  const attempt = { token: "t1", parts: [put("a", 1)] };
+  const operations = [
+    operation(1, { ...attempt, outcome: "info", error: "time-out" }),
+    operation(2, { ...attempt, outcome: "fail", error: "no-primary" }),
+    operation(3, { kind: "transact-get", parts: [seen("a", 1, 1)] }),
+  ];
+  t.is(linearizable.judge({ operations }).verdict, "holds");
+});
+
+test("a value that an unanswered update may have left is not attributed to an unanswered put", (t) => {
+  const operations = [
+    operation(1, { kind: "update", key: "a", argument: 1, outcome: "info" }),
+    operation(2, { kind: "transact-get", parts: [seen("a", 1, 1), seen("b", undefined, 0)] }),
+    operation(3, { parts: [put("a", 1), put("b", 1)], outcome: "info" }),
+    operation(4, { kind: "transact-get", parts: [seen("b", 1, 2)] }),
+  ];
+  t.is(transactionsSerializable.judge({ operations }).verdict, "holds");
+});

@@ -89,10 +89,21 @@ const hasNoPositions = ({ outcome, kind, parts, version }: Operation): boolean =
 
 function transactionsOf({ operations }: History): readonly One[] {
   const deleted = deletedKeys(operations);
-  return requestsOf(operations).flatMap((operation) => {
+  const requests = requestsOf(operations);
+  // An unanswered update can leave any number, so a value does not prove that an unanswered put wrote it.
+  const ambiguous = new Set(
+    requests
+      .filter(({ outcome }) => outcome === "info")
+      .flatMap((each) =>
+        (each.parts ?? [each]).filter(({ kind }) => kind === "update").map(({ key }) => key),
+      ),
+  );
+  return requests.flatMap((operation) => {
     const { request, process, invoked, completed, outcome } = operation;
     const touches = (operation.parts ?? [operation]).flatMap((part) =>
-      touchOf(operation, part, deleted),
+      outcome === "info" && part.kind === "put" && ambiguous.has(part.key)
+        ? []
+        : touchOf(operation, part, deleted),
     );
     if (touches.length === 0) return [];
     const end = outcome === "ok" ? completed : undefined;

@@ -1,5 +1,3 @@
-import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
-import { mongodbMigrationsUseCommittedData } from "./invariants/mongodb-migrations-use-committed-data.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
 import { recordMongodb } from "./figures.ts";
@@ -7,11 +5,14 @@ import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
 import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
 import { mongodbMajorityStays } from "./invariants/mongodb-majority-stays.ts";
+import { mongodbMigrationsAreComplete } from "./invariants/mongodb-migrations-are-complete.ts";
+import { mongodbMigrationsUseCommittedData } from "./invariants/mongodb-migrations-use-committed-data.ts";
 import { mongodbOnePrimaryATerm } from "./invariants/mongodb-one-primary-a-term.ts";
 import { mongodbPrimaryReachesAMajority } from "./invariants/mongodb-primary-reaches-a-majority.ts";
 import { mongodbPriority0NeverLeads } from "./invariants/mongodb-priority-0-never-leads.ts";
 import { mongodbResponsesMatchOplog } from "./invariants/mongodb-responses-match-oplog.ts";
 import { mongodbSessionsAreCausal } from "./invariants/mongodb-sessions-are-causal.ts";
+import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
 import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.ts";
 import { mongodbWritesReachTheirConcern } from "./invariants/mongodb-writes-reach-their-concern.ts";
 import * as pictures from "./pictures.ts";
@@ -29,7 +30,10 @@ export const mongodbChecks: SystemChecks = {
     mongodbDocumentsMatchOplog,
     mongodbResponsesMatchOplog,
     mongodbSessionsAreCausal,
-  mongodbMigrationsUseCommittedData,mongodbTransactionsExpire,],
+    mongodbMigrationsUseCommittedData,
+    mongodbTransactionsExpire,
+    mongodbMigrationsAreComplete,
+  ],
   guarantees: mongodbGuarantees,
   timing: mongodbTiming,
   recorders: () => [recordMongodb()],

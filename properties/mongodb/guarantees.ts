@@ -1,11 +1,11 @@
 /** What MongoDB guarantees to clients. The invariants check each request at its own concern in every run. */
 
-import { readFinalLog } from "./final-log.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { clientDriver } from "../../sim/systems/mongodb/client-driver.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
+import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
@@ -16,9 +16,9 @@ import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { scansAreWhole } from "../histories/scans-are-whole.ts";
 import { singly } from "../histories/singly.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
-import { explainLyingDisk } from "../lying-disk.ts";
 import type { Timing } from "../timing.ts";
 import { setsOf } from "./copies.ts";
+import { readFinalLog } from "./final-log.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { usualConcern } from "./rules/enough-members.ts";
 
@@ -61,7 +61,8 @@ export const mongodbGuarantees: readonly Guarantee[] = [
   {
     kind: "linearizability",
     property: onRewrittenHistory(linearizable, withStrongWrites),
-withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), withStrongWrites),
+    withHints: ({ world }) =>
+      onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), withStrongWrites),
     scope: `read concern linearizable with ${majorityScope}`,
     exemption: explainRollback,
   },
@@ -77,7 +78,7 @@ withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(w
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope: majorityScope,
-    exemption: (run) => explainRollback(run) ?? explainPermanentOutage(run),
+    exemption: (run) => explainRollback(run) ?? explainNoRecovery(run),
     covers: ["money-moves-once", "no-lost-updates"],
   },
   {
@@ -106,13 +107,13 @@ withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(w
     kind: "convergence",
     property: mongodbMembersConverge,
     scope: healingScope,
-    exemption: explainPermanentOutage,
+    exemption: explainNoRecovery,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
-    exemption: explainPermanentOutage,
+    exemption: explainNoRecovery,
   },
 ];
 
@@ -169,7 +170,9 @@ function explainBrokenSession(run: RunConditions): string | undefined {
     : undefined;
 }
 
-function explainPermanentOutage(run: RunConditions): string | undefined {
+function explainNoRecovery(run: RunConditions): string | undefined {
+  const slowDisk = explainUnfinishedFlush(run);
+  if (slowDisk !== undefined) return slowDisk;
   const { world, marks, settings, faults } = run;
   if (marks.has("rollback-refused"))
     return "a rollback exceeded rollbackLimit and needs an operator";

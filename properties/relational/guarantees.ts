@@ -1,19 +1,19 @@
 /** What the relational database guarantees to clients. The invariants check each isolation and commit level in every run. */
 
-import { readFinalLog } from "./final-log.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { endOf } from "../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import { server } from "../../sim/systems/relational/server.ts";
+import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
-import { explainLyingDisk } from "../lying-disk.ts";
 import type { Timing } from "../timing.ts";
+import { readFinalLog } from "./final-log.ts";
 import { relationalIndexesWhole } from "./finals/relational-indexes-whole.ts";
 import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
 import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";
@@ -50,8 +50,10 @@ const asPrimaryHistory = (operations: readonly Operation[]): readonly Operation[
 
 /** A multi-row read outside a transaction runs at READ COMMITTED, so it can see the read-only anomaly. */
 function withoutAutocommitSnapshots(operations: readonly Operation[]): readonly Operation[] {
-const isInteractive = operations.some(({ kind }) => kind === "transaction");
-return asPrimaryHistory(operations.filter(({ kind }) => !isInteractive || kind !== "transact-get"));
+  const isInteractive = operations.some(({ kind }) => kind === "transaction");
+  return asPrimaryHistory(
+    operations.filter(({ kind }) => !isInteractive || kind !== "transact-get"),
+  );
 }
 
 const commitScope =
@@ -63,7 +65,8 @@ export const relationalGuarantees: readonly Guarantee[] = [
   {
     kind: "linearizability",
     property: onRewrittenHistory(linearizable, asPrimaryHistory),
-withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
+    withHints: ({ world }) =>
+      onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
     scope: `reads on the primary, with fencing and a clock error below 5% of lockLasts, and ${commitScope}`,
     exemption: (run) => explainLostCommits(run) ?? explainStaleReads(run),
     covers: ["strong-reads-never-go-back", "queries-agree", "scans-are-whole"],
@@ -81,7 +84,7 @@ withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(w
     kind: "durability",
     property: onRewrittenHistory(acknowledgedWritesSurvive, asPrimaryHistory),
     scope: commitScope,
-    exemption: (run) => explainLostCommits(run) ?? explainPermanentOutage(run),
+    exemption: (run) => explainLostCommits(run) ?? explainNoRecovery(run),
     covers: ["no-lost-updates"],
   },
   {
@@ -95,19 +98,19 @@ withHints: ({ world }) => onRewrittenHistory(linearizableGivenLog(readFinalLog(w
     kind: "convergence",
     property: relationalServersConverge,
     scope: healingScope,
-    exemption: explainPermanentOutage,
+    exemption: explainNoRecovery,
   },
   {
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
-    exemption: explainPermanentOutage,
+    exemption: explainNoRecovery,
   },
   {
     kind: "recovery",
     property: relationalTransactionsEnd,
     scope: healingScope,
-    exemption: explainPermanentOutage,
+    exemption: explainNoRecovery,
   },
 ];
 
@@ -169,7 +172,9 @@ function explainWeakIsolation({ history }: RunConditions): string | undefined {
   );
 }
 
-function explainPermanentOutage(run: RunConditions): string | undefined {
+function explainNoRecovery(run: RunConditions): string | undefined {
+  const slowDisk = explainUnfinishedFlush(run);
+  if (slowDisk !== undefined) return slowDisk;
   const states = run.world.playing(server).map(({ state }) => state);
   if (states.length === 0 || states.some(({ leading }) => leading?.isOpen))
     return explainLyingDisk(run);

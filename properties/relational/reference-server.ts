@@ -70,7 +70,9 @@ export class ReferenceServer {
       count();
       const subject = this.requests.get(message.request)?.request;
       const level = this.findTransaction(subject)?.level;
-      const problem = this.checkResponse(message, state);
+      const isOpen = message.kind === "done" || message.reason === "condition-failed";
+      const lostLock = isOpen ? this.findTransaction(subject)?.checkLocksHeld() : undefined;
+      const problem = lostLock ?? this.checkResponse(message, state);
       if (problem !== undefined) {
         return `responded incorrectly to ${subject?.kind ?? "job"} r${message.request}${level ? ` at ${level}` : ""}: ${problem}`;
       }
@@ -241,8 +243,7 @@ export class ReferenceServer {
     const node = isInGraph
       ? { id: request.kind === "commit" ? request.transaction : request.request, successors: [] }
       : undefined;
-    const cycle =
-      node && this.rows.addDependencies(node, transaction?.reads ?? new Map(), changes);
+    const cycle = node && this.rows.addDependencies(node, transaction?.reads ?? new Map(), changes);
     this.rows.commit(changes, node);
     for (const { key } of changes) this.changed.add(key);
     return problem ?? (cycle && `the transactions r${cycle.join(", r")} form a dependency cycle`);

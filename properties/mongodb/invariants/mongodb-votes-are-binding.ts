@@ -10,7 +10,7 @@ export const mongodbVotesAreBinding: Invariant = {
   kind: "invariant",
   name: "mongodb-votes-are-binding",
   statement:
-    "A member votes once per term, stores the vote before it counts, and remembers it after a restart. A primary has the votes of a majority.",
+    "A member votes once per term for a candidate that is not behind it, stores the vote before it counts, and remembers it after a restart. A primary has the votes of a majority.",
   source: "MongoDB's manual, replica set elections; Ongaro and Ousterhout 2014, §5.2",
   watches: [member],
   onOccasion: true,
@@ -20,17 +20,21 @@ export const mongodbVotesAreBinding: Invariant = {
     /** By voter: the newest term in which it has voted since its disk was last empty. */
     const lastVote = new Map<Address, number>();
     const empty = new Set<Address>();
-const elected = new Map<Address, number>();
+    const elected = new Map<Address, number>();
     return countingWatcher((step, count) => {
       const move = step.by(member)!;
       const { address, state } = move.who;
       const { term, setup } = state;
-      
-      if (move.event === undefined && move.who.starts > 1 && move.who.disk.length === 0) { empty.add(address); lastVote.delete(address); }
-for (const record of nowOnDisk(move)) {
+
+      if (move.event === undefined && move.who.starts > 1 && move.who.disk.length === 0) {
+        empty.add(address);
+        lastVote.delete(address);
+      }
+      for (const record of nowOnDisk(move)) {
         if (record.kind === "checkpoint") empty.delete(address);
-if (record.kind !== "voted") continue;
-if (empty.has(address)) return `${address} voted after losing its disk, before its initial sync`;
+        if (record.kind !== "voted") continue;
+        if (empty.has(address))
+          return `${address} voted after losing its disk, before its initial sync`;
         count();
         const votes = stored.get(address) ?? new Map<number, Address>();
         const earlier = votes.get(record.term) ?? record.for;
@@ -39,6 +43,15 @@ if (empty.has(address)) return `${address} voted after losing its disk, before i
         }
         stored.set(address, votes.set(record.term, record.for));
         lastVote.set(address, record.term);
+      }
+      const { event, effects } = move;
+      if (
+        event?.kind === "message" &&
+        event.message.kind === "request-vote" &&
+        event.message.last < state.last &&
+        effects.some(({ kind }) => kind === "persist")
+      ) {
+        return `${address} voted for ${event.from}, whose oplog is older than its own`;
       }
       if (Math.min(term, state.vote.term) < (lastVote.get(address) ?? 0)) {
         return `${address} has forgotten that it voted in term ${lastVote.get(address)}`;

@@ -21,7 +21,8 @@ export const relationalNewestPrimaryAnswers: Invariant = {
       after(step) {
         const { who, effects } = step.by(server)!;
         const { leading, timeline, setup } = who.state;
-        if (leading === undefined || !setup.config.fencing) return undefined;
+        // Until it opens, a new primary serves only the reads that any standby may serve.
+        if (leading?.isOpen !== true || !setup.config.fencing) return undefined;
         const answers = effects.some(
           (effect) => effect.kind === "send" && effect.message.kind === "done",
         );

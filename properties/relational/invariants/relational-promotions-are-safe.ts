@@ -1,10 +1,13 @@
 import type { Address } from "../../../sim/kernel/role.ts";
 import { counted } from "../../../sim/parts/counted.ts";
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
+import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
 import { countingWatcher } from "../../counting-watcher.ts";
 import { nowOnDisk } from "../../now-on-disk.ts";
 import type { Invariant } from "../../property.ts";
+import { placeOf, placeText } from "../places.ts";
 
 /** Checks what servers believe, so that a violation does not depend on a request arriving at the right time. */
 export const relationalPromotionsAreSafe: Invariant = {
@@ -30,6 +33,18 @@ export const relationalPromotionsAreSafe: Invariant = {
           record.timeline,
           (voters.get(record.timeline) ?? new Set<Address>()).add(address),
         );
+      }
+      const { event, effects } = move;
+      if (
+        event?.kind === "message" &&
+        event.message.kind === "request-vote" &&
+        effects.some(({ kind }) => kind === "persist")
+      ) {
+        const own = recordAt(state.wal.log, state.wal.log.last);
+        const candidate = placeOf(event.message.end as WalRecord);
+        if (own !== undefined && candidate < placeOf(own)) {
+          return `${address} is at ${placeText(placeOf(own))} but voted for ${event.from}, which is at ${placeText(candidate)}`;
+        }
       }
       const hasMark = (name: string): boolean =>
         move.effects.some((each) => each.kind === "mark" && each.name === name);

@@ -7,6 +7,7 @@ import { readConcerns, writeConcerns } from "../../../sim/systems/mongodb/concer
 import { readPreferences } from "../../../sim/systems/mongodb/settings.ts";
 import type { Options } from "../../../sim/systems/mongodb/system.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
+import { drawElectionChurn } from "../../fuzz/election-churn.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants } from "../../fuzz/shared-item-tenants.ts";
 import { mongodb } from "../mongodb.ts";
@@ -18,6 +19,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
     pick(random, isSharded ? [2, 3, 3] : [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]),
   );
   const lengthMs = pick(random, isSharded ? [1_000, 2_500] : [1_500, 2_500, 3_500]);
+  const electionMs = isSharded ? 300 : pick(random, [150, 200, 250]);
   const layout = isSharded ? drawCluster(random) : drawReplicaSet(random, zones);
   const { shards = 1, shardMembers = zones.length, arbiters = [] } = layout;
   const reachable = writeConcerns.filter(
@@ -29,7 +31,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
   const hasWeakWrites = oneIn(random, isSharded ? 6 : 3);
   return {
     system: mongodb({
-      ...drawTimeouts(random, isSharded ? 300 : pick(random, [150, 200, 250])),
+      ...drawTimeouts(random, electionMs),
       ...layout,
       writes: hasWeakWrites ? pick(random, ["implicit", ...reachable] as const) : "majority",
       majorityJournaled: !(hasWeakWrites && oneIn(random, 3)),
@@ -60,6 +62,7 @@ export const drawMongodbRun: FuzzGenerator = (random) => {
       drawIsolation: !isSharded && oneIn(random, 2) ? () => ({ isolation: "snapshot" }) : undefined,
     }),
     client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
+    faults: oneIn(random, 2) ? drawElectionChurn(random, zones, electionMs, lengthMs) : [],
     duration: ms(lengthMs),
     finalReads: ms(600),
     // Without requests after the last fault, replication has to resume by itself.

@@ -7,12 +7,15 @@ import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
 import { commitLevels, waitPoints } from "../../../sim/systems/relational/settings.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
 import { drawNetwork } from "../../fuzz/draw-network.ts";
+import { drawElectionChurn } from "../../fuzz/election-churn.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants, indexedAttribute } from "../../fuzz/shared-item-tenants.ts";
 import { relational } from "../relational.ts";
 
 export const drawRelationalRun: FuzzGenerator = (random) => {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));
+  const lockMs = pick(random, [150, 200, 300]);
+  const lengthMs = pick(random, [1_500, 2_500, 4_000]);
   const engine = pick(random, engines);
   const witnesses = zones.length > 2 && oneIn(random, 4) ? zones.slice(-1) : [];
   const standbys = zones.length - witnesses.length - 1;
@@ -35,7 +38,7 @@ export const drawRelationalRun: FuzzGenerator = (random) => {
       ),
       synchronousCommit: pick(random, commits),
       indexes: [{ name: indexedAttribute, key: indexedAttribute }],
-      ...drawReplication(random),
+      ...drawReplication(random, lockMs),
       ...drawLocking(random),
       ...drawMaintenance(random, isolation),
       ...(canLoseCommits && drawUnsafeSettings(random)),
@@ -55,15 +58,15 @@ export const drawRelationalRun: FuzzGenerator = (random) => {
       drawIsolation: oneIn(random, 3) ? undefined : drawIsolation,
     }),
     client: { timeout: ms(pick(random, [200, 400])), attempts: wholeFrom(random, 2, 3) },
-    duration: ms(pick(random, [1_500, 2_500, 4_000])),
+    faults: oneIn(random, 3) ? drawElectionChurn(random, zones, lockMs + 50, lengthMs) : [],
+    duration: ms(lengthMs),
     finalReads: ms(600),
     // Without requests after the last fault, replication has to resume by itself.
     swarm: { tail: ms(pick(random, [0, 200])) },
   };
 };
 
-function drawReplication(random: RandomStream): Options {
-  const lockMs = pick(random, [150, 200, 300]);
+function drawReplication(random: RandomStream, lockMs: number): Options {
   return {
     lockLasts: ms(lockMs),
     renewEvery: ms(Math.round(lockMs / pick(random, [3, 4]))),

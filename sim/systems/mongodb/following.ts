@@ -72,6 +72,7 @@ export function onBatch(
   if (from !== state.source) return;
   state.heardSourceAt = state.at;
   notePrimary(state, batch);
+  if (batch.wantsPosition) report(state, effects);
   if (batch.entries.length === 0) return learnCommitted(state, batch.committed, effects);
   const fresh = freshPart(state, batch);
   if (fresh === undefined) return askAgain(state, from, effects);

@@ -70,7 +70,11 @@ const messages: {
   },
   "request-vote": onRequestVote,
   vote: onVote,
-  "stand-now": (state, _from, _message, effects) => stand(state, effects),
+  "stand-now"(state, _from, _message, effects) {
+    // The operator asks once. On a slow clock this member's own timer would repeat the request.
+    effects.cancelTimer("step-down");
+    stand(state, effects);
+  },
   "ask-copy": (state, from, _message, effects) => onAskCopy(state, from, effects),
   copy: (state, _from, message, effects) => onCopy(state, message, effects),
   "ask-map": onAskMap,
@@ -128,7 +132,7 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
     const state = newMember(self, setup, at);
     for (const record of records) readBack(state, record);
     state.term = Math.max(state.vote.term, termOf(state.last));
-    if (restarted && records.length === 0 ) state.role = "initial-sync";
+    if (restarted && records.length === 0) state.role = "initial-sync";
     // A new replica set: whoever it was founded on stands at once.
     if (!restarted && self === setup.first) effects.setTimer("found", soon, soon);
     const { stepDownAt } = setup.config;
@@ -226,8 +230,9 @@ function onPersisted(state: MemberState, record: MongoRecord, effects: MongoEffe
       return follow(state, effects);
     case "checkpoint":
       noteCheckpointed(state, record.entries);
-onCheckpointed(state);
-if (state.leading === undefined) report(state, effects); else advance(state, effects);
+      onCheckpointed(state);
+      if (state.leading === undefined) report(state, effects);
+      else advance(state, effects);
       return follow(state, effects);
   }
 }

@@ -88,6 +88,8 @@ export interface Batch {
   readonly committed: OpTime;
   readonly term: number;
   readonly primary: PrimarySeen;
+  /** The primary has nothing to send, but has not heard that the receiver has its whole oplog. */
+  readonly wantsPosition?: true;
 }
 
 /** Whom a member takes for the primary, and how long ago somebody has heard of him. */

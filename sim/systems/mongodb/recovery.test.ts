@@ -59,3 +59,17 @@ test("a short oplog keeps unapplied entries, and checkpoints acknowledge the wri
   set.run(3);
   t.is(set.state("b").applied, set.state("a").last);
 });
+
+test("an idle primary learns that initial sync has copied a waiting write", (t) => {
+  const set = replicaSet(layouts["two members and an arbiter"], {
+    writes: "majority",
+    noopEvery: seconds(60),
+  });
+  set.run(3);
+  set.crash("b");
+  const put = set.ask("a", { kind: "put", value: 1 });
+  set.run(3);
+  set.wipe("b");
+  set.run(6);
+  t.is(valueIn(put()), 1);
+});

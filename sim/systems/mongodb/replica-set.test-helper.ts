@@ -116,7 +116,8 @@ export function replicaSet(given: Readonly<Record<string, Given>>, changes: Part
     crash: (name: string): void => void states.delete(name as Address),
     /** Restarts a member with an empty disk. */
     wipe(name: string): void {
-      const { self, setup } = states.get(name as Address)!;
+      const self = name as Address;
+      const setup = { members, configVersion: 1, first: names[0]!, drivers: [driver], config };
       const disk = { records: [], torn: undefined, restarted: true };
       states.set(self, member.start(self, setup, disk, now as LocalTime, effectsOf(self)));
     },

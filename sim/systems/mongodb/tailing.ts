@@ -7,7 +7,7 @@ import type { Entry } from "./entry.ts";
 import { bytesOf } from "./journal.ts";
 import type { Batch, CannotTail, MongoEffects, Tail } from "./messages.ts";
 import { hasEntry, termAt } from "./oplog.ts";
-import { lsnOf, type OpTime, opTime } from "./optime.ts";
+import { lsnOf, type OpTime, opTime, termOf } from "./optime.ts";
 import { type MemberState, primarySeenBy, type Tailer } from "./state.ts";
 
 /** Assumption; the real one ends a batch at 16 MB. */
@@ -62,14 +62,19 @@ export function sendBatch(
   tailer: Tailer,
   effects: MongoEffects,
 ): void {
-  const { log } = state;
+  const { log, last, term, leading } = state;
   if (tailer.next < log.first) return refuse(state, to, "forgotten", effects);
   const entries = recordsBetween(log, tailer.next, tailer.next + batchEntries - 1);
   const batch = batchBehind(state, tailer.next - 1, entries);
   tailer.next += entries.length;
   tailer.told = state.committed;
   tailer.isFresh = true;
-  effects.send(to, batch, bytesOf(entries));
+  const isUnconfirmed =
+    entries.length === 0 &&
+    termOf(last) === term &&
+    leading !== undefined &&
+    leading.positions.get(to) !== last;
+  effects.send(to, isUnconfirmed ? { ...batch, wantsPosition: true } : batch, bytesOf(entries));
   if (entries.length > 0) watch(state, effects);
 }
 

@@ -79,8 +79,13 @@ export function onRenew(
   state.trial = undefined;
   // An idle primary sends no records, so it would never notice the empty disk.
   if (!state.isWhole && state.source === undefined) requestLog(state, from, effects);
-  if (holder === from) return effects.send(from, { kind: "renewed", timeline, sentAt });
+  if (holder === from) {
+    // While the holder is not on disk yet, the pending write sends the response.
+    if (!state.unstoredLocks) effects.send(from, { kind: "renewed", timeline, sentAt });
+    return;
+  }
   // It has to remember whose the lock is, or could give it to two.
+  state.unstoredLocks = (state.unstoredLocks ?? 0) + 1;
   effects.persist({ kind: "locked", for: from, renew: message });
 }
 

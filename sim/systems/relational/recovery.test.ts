@@ -80,3 +80,20 @@ test("an update of a deleted row does not restore its attributes", (t) => {
   run(1);
   t.like(state("a").database.rows.get("x"), { value: 1, attributes: undefined });
 });
+
+test("a server grants the lock to a new primary only after storing the holder", (t) => {
+  const { cut, run, freeze, thaw, crash, heal, primaries, state } = cluster("a b c d e", {
+    synchronousStandbys: 0,
+  });
+  crash("a");
+  cut("e", "b", "c", "d");
+  run(10);
+  const { granted } = state(primaries()[0]!).leading!;
+  freeze("e");
+  heal();
+  run(3);
+  t.false(granted.has(state("e").self));
+  thaw("e");
+  run(1);
+  t.true(granted.has(state("e").self));
+});

@@ -229,6 +229,7 @@ function onPersisted(
       return onVoted(state, record, at, effects);
     case "locked": {
       const { timeline, sentAt } = record.renew;
+      state.unstoredLocks! -= 1;
       if (state.lock.holder === record.for) {
         effects.send(record.for, { kind: "renewed", timeline, sentAt });
       }

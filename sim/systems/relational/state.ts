@@ -105,13 +105,15 @@ export interface ServerState {
   /** From whom a standby has the log, how much of it is known to be the same there, and where that ends. */
   source: { readonly address: Address; readonly fits: number; readonly end: number } | undefined;
   lock: KeptLock;
+  /** How many changes of the lock holder are being written to disk. */
+  unstoredLocks?: number;
   leading: Leading | undefined;
   /** Who would vote for it; then it stands. */
   trial: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   standing: { readonly timeline: number; readonly votes: Set<Address> } | undefined;
   /** Absent: none. */
   jobsRun?: number;
-jobRetriedAt?: LocalTime;
+  jobRetriedAt?: LocalTime;
   /** Up to where a VACUUM freezes rows. Absent: none runs. */
   vacuum?: { readonly freezes: number };
   readonly turns: ReplayWindow;

@@ -1,0 +1,40 @@
+import { ms } from "../sim/kernel/time.ts";
+import type { RunConditions } from "./guarantee.ts";
+
+/** An exemption for protocols that trust a completed flush. */
+export function explainLyingDisk({ faults, machines }: RunConditions): string | undefined {
+  for (const disk of faults) {
+    if (disk.kind !== "lost-unsynced-writes" || !disk.confirmedToo) continue;
+    const zone = machines.find(({ name }) => name === disk.machine)?.zone;
+    const crashes = faults.some(
+      (fault) =>
+        (fault.kind === "zone-outage"
+          ? fault.zone === zone
+          : (fault.kind === "crash" || fault.kind === "restart") &&
+            fault.machine === disk.machine) &&
+        fault.from >= disk.from &&
+        fault.from <= disk.until,
+    );
+    if (crashes) return `the disk of ${disk.machine} lost writes that it had reported as flushed`;
+  }
+  return undefined;
+}
+
+/** Few flushes take longer than this on a healthy disk. */
+const slowestFlush = ms(3);
+
+/** A flush that begins on a slow disk stays slow after the fault has ended. Overlapping slowdowns multiply. */
+export function explainUnfinishedFlush({
+  faults,
+  loadEnds,
+  settle,
+}: RunConditions): string | undefined {
+  const slowdowns = faults.filter((fault) => fault.kind === "slow-disk");
+  const slow = slowdowns.find(({ machine, until }) => {
+    const factor = slowdowns
+      .filter((each) => each.machine === machine && each.from < until && until <= each.until)
+      .reduce((product, each) => product * each.factor, 1);
+    return Math.min(until, loadEnds) + factor * slowestFlush > loadEnds + settle;
+  });
+  return slow && `a flush on the slow disk of ${slow.machine} can outlast the run`;
+}

@@ -1,0 +1,112 @@
+import { knownHash } from "../../../sim/parts/key-hash.ts";
+import { member } from "../../../sim/systems/mongodb/member.ts";
+import {
+  type ClusterMap,
+  type Move,
+  mapName,
+} from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
+import { countingWatcher } from "../../counting-watcher.ts";
+import type { Invariant } from "../../property.ts";
+import { findViolation, formatContent, isSameContent } from "../../rules/expected-write.ts";
+import { setName } from "../entry-times.ts";
+import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
+
+interface ShardContents {
+  readonly tree: OplogTree;
+  readonly last: number;
+}
+
+export const mongodbMigrationsAreComplete: Invariant = {
+  kind: "invariant",
+  name: "mongodb-migrations-are-complete",
+  statement:
+    "When a donor asks to commit a migration, the recipient has exactly its documents and their transaction records, and the donor stops serving the range until it knows the outcome.",
+  source: "MongoDB's manual, range migration procedure",
+  watches: [member],
+  concerns: (first) => first.by(member)!.who.state.setup.cluster?.shard !== undefined,
+  onOccasion: true,
+  watch(world) {
+    const updateTree = trackOplogs(world);
+    /** By recipient and migration: its contents after the latest batch. */
+    const received = new Map<string, ShardContents>();
+    /** By donor: the latest range that it has asked to hand over. */
+    const offered = new Map<string, Move & { readonly term: number }>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(member)!;
+      const { leading, last, term, cluster } = who.state;
+      const tree = updateTree(who);
+      if (leading === undefined || event?.kind !== "message") return undefined;
+      const { message } = event;
+      const shard = setName(who.state);
+      const { reception, donation } = leading.shard!;
+      if (message.kind === "move-part" && reception?.move.id === message.id)
+        received.set(`${shard} ${message.id}`, { tree, last });
+      const range = offered.get(shard);
+      if (donation?.phase === "deciding" && donation.move.id > (range?.id ?? 0)) {
+        const move = { ...donation.move, to: donation.until, term };
+        offered.set(shard, move);
+        count();
+        const copy = received.get(`${move.recipient} ${move.id}`);
+        const problem =
+          copy === undefined ? "has received nothing" : compareRange(move, { tree, last }, copy);
+        return (
+          problem &&
+          `${who.address} asked to commit migration ${move.id}, but ${move.recipient} ${problem}`
+        );
+      }
+      if (range === undefined || term < range.term || message.kind !== "ask") return undefined;
+      const { request, shardVersion } = message;
+      if (
+        shardVersion === undefined ||
+        request.key === "" ||
+        "index" in request ||
+        !isInRange(range, request.key)
+      )
+        return undefined;
+      const isRefused = effects.some((each) =>
+        each.kind === "send"
+          ? each.message.kind === "stale-config" || each.message.kind === "not-primary"
+          : each.kind === "mark" && each.name === "copy-ignored",
+      );
+      if (isRefused || cluster!.kept.some(({ ask }) => ask.request.request === request.request))
+        return undefined;
+      return knowsOutcome(range, { tree, last })
+        ? undefined
+        : `${who.address} served ${request.key} before it knew the outcome of migration ${range.id}`;
+    });
+  },
+};
+
+const isInRange = ({ from, to }: Move, key: string): boolean =>
+  knownHash(key) >= from && (to === undefined || knownHash(key) < to);
+
+function knowsOutcome({ id, donor }: Move, { tree, last }: ShardContents): boolean {
+  const text = tree.read(mapName, last)?.change.value;
+  if (text === undefined) return false;
+  const { version, moves }: ClusterMap = JSON.parse(String(text));
+  return version > id && !moves.some((each) => each.id === id && each.donor === donor);
+}
+
+function compareRange(
+  move: Move,
+  donor: ShardContents,
+  recipient: ShardContents,
+): string | undefined {
+  return findViolation(new Set([...donor.tree.keys(), ...recipient.tree.keys()]), (key) => {
+    const original = donor.tree.read(key, donor.last);
+    const copy = recipient.tree.read(key, recipient.last)?.change;
+    if (isSameContent(original?.change, copy)) return undefined;
+    const { of, isInternal } = original?.change ?? copy!;
+    // A transaction record belongs to the range if its transaction wrote there.
+    const belongs = isInternal
+      ? donor.tree
+          .entryAt(original?.at ?? 0)
+          ?.changes.some(
+            (each) => each.request !== undefined && isInRange(move, each.of?.key ?? each.key),
+          )
+      : isInRange(move, of?.key ?? key);
+    return belongs
+      ? `has ${formatContent(copy)} for ${key} instead of ${formatContent(original?.change)}`
+      : undefined;
+  });
+}

@@ -1,0 +1,89 @@
+import test from "ava";
+import { uniformKeys } from "../../../sim/client/keys.ts";
+import { clockDrift } from "../../../sim/faults/clock-drift.ts";
+import { crash } from "../../../sim/faults/crash.ts";
+import { wipe } from "../../../sim/faults/wipe.ts";
+import { ms } from "../../../sim/kernel/time.ts";
+import {
+  between,
+  createTopology,
+  createWorkload,
+  findCheck,
+  findFirstFailure,
+  listFailures,
+  runExplicit,
+} from "../../fuzz/explicit-run.test-helper.ts";
+import { mongodb } from "../mongodb.ts";
+import { drawMongodbRun } from "./fuzz.ts";
+
+test("generated MongoDB runs hold", (t) => {
+  t.is(findFirstFailure(drawMongodbRun, 4), undefined);
+});
+
+test("100 generated MongoDB runs hold [long]", (t) => {
+  t.is(findFirstFailure(drawMongodbRun, 100), undefined);
+});
+
+for (const bug of [
+  "documents-survive-rollback",
+  "sessions-do-not-wait",
+  "transactions-overwrite-what-is-newer",
+]) {
+  test(`generated MongoDB runs find ${bug}`, (t) => {
+    t.like(findFirstFailure(drawMongodbRun, 40, { bug }), { verdict: "broken" });
+  });
+}
+
+const workload = createWorkload({ put: 1, get: 1 }, {}, 40);
+const quick = { electionTimeout: ms(300), heartbeatEvery: ms(100), heartbeatTimeout: ms(300) };
+
+test("migrations that begin in the same balancer round lose no documents", (t) => {
+  const result = runExplicit({
+    system: mongodb({
+      shards: 4,
+      shardMembers: 1,
+      filledShards: 2,
+      rangeSize: 1_000,
+      balancerEvery: ms(500),
+    }),
+    topology: createTopology(2, 1, 1),
+    workload: createWorkload({ put: 2, get: 1 }, { keys: uniformKeys({ keys: 60 }) }),
+  });
+  t.deepEqual(listFailures(result), []);
+  t.true(findCheck(result, "mongodb-migrations-are-complete")!.checked > 2);
+});
+
+test("a planned step-down happens once, even if the successor's clock is slow", (t) => {
+  const result = runExplicit({
+    system: mongodb({ ...quick, stepDownAt: ms(1_000) }),
+    topology: createTopology(1, 1),
+    workload,
+    faults: [clockDrift({ machine: "storage-b-1", partsPerMillion: -100_000, ...between(0, 900) })],
+  });
+  t.deepEqual(listFailures(result), []);
+});
+
+test("durability of w:1 is checked unless a failover happens", (t) => {
+  const check = (machine: string) =>
+    findCheck(
+      runExplicit({
+        system: mongodb({ ...quick, writes: "w:1" }),
+        workload,
+        faults: [crash({ machine, ...between(500, 1_500) })],
+      }),
+      "acknowledged-writes-survive",
+    );
+  t.like(check("storage-b-1"), { verdict: "holds" });
+  t.is(check("storage-a-1"), undefined);
+});
+
+test("MongoDB recovery is required after one wipe, but not after all disks are wiped", (t) => {
+  const run = (zones: readonly string[]) =>
+    runExplicit({
+      system: mongodb(quick),
+      workload,
+      faults: zones.map((zone) => wipe({ machine: `storage-${zone}-1`, ...between(500, 700) })),
+    });
+  t.like(findCheck(run(["a"]), "recovers-after-healing"), { verdict: "holds" });
+  t.deepEqual(listFailures(run(["a", "b", "c"])), []);
+});

@@ -68,6 +68,9 @@ export default scenario({
     {
       name: "the last changes forgotten",
       system: mongodb({ ...growing, bugs: ["moves-without-the-last-changes"] }),
+      breaksInvariants: {
+        "mongodb-migrations-are-complete": "the recipient lacks the last changes",
+      },
       expect: [
         breaks(linearizable, "what was written while its range was copied stays where it was"),
       ],

@@ -68,3 +68,50 @@ test("bad input is rejected with its cause", async (t) => {
     t.regex(err, message);
   }
 });
+
+const declaring = (fields: string): string =>
+  starter
+    .slice(0, starter.indexOf("export default"))
+    .replace("  deploy:", `  ${fields},\n  deploy:`);
+const guaranteed = (more = ""): string =>
+  `guarantees: [{ kind: "linearizability", property: linearizable, scope: "", ${more} }]`;
+
+test("a protocol whose only guarantee is never exercised does not pass", async (t) => {
+  const { type } = project(t, declaring(guaranteed()).replace("else effects.send(", "else void ("));
+  t.is((await type(...fuzzStore, "--seeds", "1..2")).code, 2);
+});
+
+test("an exemption that returns false leaves the check on", async (t) => {
+  const { type } = project(
+    t,
+    declaring(guaranteed("exemption: () => false")).replace("of disk.records", "of []"),
+  );
+  t.is((await type(...fuzzStore, "--seeds", "1..20", "--no-shrink")).code, 1);
+});
+
+test("a store that restarts its version numbers is still linearizable", async (t) => {
+  const { type } = project(t, starter.replace("return state;", "return { ...state, writes: 0 };"));
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..12");
+  t.is(code, 0, out);
+});
+
+test("a wrong declaration is rejected", async (t) => {
+  const cases: readonly (readonly [string, RegExp])[] = [
+    ["guarantee: []", /did you mean guarantees\?/],
+    ["guarantees: [linearizable]", /as its `property`/],
+    [guaranteed("exemptions: 1"), /did you mean exemption\?/],
+    ['timing: { failover: "300ms" }', /such as ms\(300\)/],
+  ];
+  for (const [fields, message] of cases) {
+    const { code, err } = await project(t, declaring(fields)).type(...fuzzStore);
+    t.is(code, 254, fields);
+    t.regex(err, message);
+  }
+});
+
+test("a response that is sent before the flush is found", async (t) => {
+  const early =
+    "if (isWrite) effects.send(event.from, applyOnce(state, request));\n if (isWrite) effects.persist(";
+  const { type } = project(t, starter.replace("if (isWrite) effects.persist(", early));
+  t.is((await type(...fuzzStore, "--seeds", "1..100", "--no-shrink")).code, 1);
+});

@@ -137,7 +137,9 @@ export function parseLimit(text: string): number {
 export function parseDepth(text: string): number {
   const depth = /^\d{1,3}$/.test(text) ? Number(text) : 0;
   if (depth >= 1) return depth;
-  throw new UsageError(`--pct is "${text}": expected how many orders of urgency a run has, from 1`);
+  throw new UsageError(
+    `--pct is "${text}": expected the number of priority orders per run, at least 1`,
+  );
 }
 
 function parseScale({ scale, workload }: RunFlags): number {

@@ -68,6 +68,10 @@ function refuseUnknown(scenario: Scenario, changes: Changes): void {
   known.add("bug");
   for (const name of Object.keys(changes)) {
     if (known.has(name)) continue;
+    if (name === "client.sdk")
+      throw new UsageError(
+        `--sdk (client.sdk) selects an AWS SDK, and ${scenario.name} has no DynamoDB clients`,
+      );
     throw new UsageError(`unknown setting "${name}"${didYouMean(name, [...known])}`);
   }
 }

@@ -36,5 +36,5 @@ test("an intensity that is none is refused in a sentence", async (t) => {
     t.regex(err, /expected 0.01 to 100, where|unknown option|argument missing/);
   }
   const { err } = await desk(t).type("run", "all-well", "--pct", "0");
-  t.is(err, 'quorate: --pct is "0": expected how many orders of urgency a run has, from 1\n');
+  t.is(err, 'quorate: --pct is "0": expected the number of priority orders per run, at least 1\n');
 });

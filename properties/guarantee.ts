@@ -7,18 +7,21 @@ import type { Duration } from "../sim/kernel/time.ts";
 import type { MachineSpec } from "../sim/kernel/topology.ts";
 import type { FinalProperty, HistoryProperty, World } from "./property.ts";
 
+export const guaranteeKinds = [
+  "linearizability",
+  "isolation",
+  "durability",
+  "convergence",
+  "recovery",
+  "consistency",
+] as const;
+
 export interface Guarantee {
   /**
    * "convergence" and "recovery" are checked only if the run gives the system its recovery time.
    * "consistency" is any guarantee that has no kind of its own, such as monotonic reads.
    */
-  readonly kind:
-    | "linearizability"
-    | "isolation"
-    | "durability"
-    | "convergence"
-    | "recovery"
-    | "consistency";
+  readonly kind: (typeof guaranteeKinds)[number];
   readonly property: HistoryProperty | FinalProperty;
 /** The same check with hints from the final state, such as the order of the log. Default: `property`. */
 withHints?(run: RunConditions): HistoryProperty;

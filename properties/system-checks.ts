@@ -60,6 +60,8 @@ export interface SystemChecks {
    * writes. Absent: there is no such order, and checks that need one say so.
    */
   readCommits?(): CommitReader;
+  /** The versions in its responses need not be positions in one log, so they cannot refute linearizability. */
+  readonly hasLocalVersions?: boolean;
   /** Bytes of an item that a `Change` has left, by its value alone. Absent: such changes are not asked for. */
   sizeOf?(item: Value): number;
   /**

@@ -11,6 +11,9 @@ export function whyNoScenario(
     const instead = names.length === 0 ? "" : `, found ${oneOf(names)} alone`;
     return `exports nothing by default: expected \`export default scenario({ … })\`${instead}`;
   }
+  if ("deploy" in value) {
+    return "exports a protocol, which only `quorate fuzz` accepts alone: expected a scenario around it, as `quorate new protocol` writes";
+  }
   const wrong = parts.find(([, isRight]) => !isRight(value));
   return wrong && `is no scenario: expected ${wrong[0]}`;
 }

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { countText, plainText } from "../../properties/number-text.ts";
+import { countOf, countText, plainText } from "../../properties/number-text.ts";
 import type { Io } from "../io.ts";
 import { printable, printableJson } from "../printable.ts";
 import { quoted } from "../replay-command.ts";
@@ -106,7 +106,7 @@ function header(
       "seeds",
       isOpenEnded
         ? `from ${seeds.first}, for ${flags.timeBudget}`
-        : `${seeds.first} to ${seeds.last}, ${countText(sizeOf(plan))} runs`,
+        : `${seeds.first} to ${seeds.last}, ${countOf(sizeOf(plan), "run")}`,
     ],
     ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
     ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),
@@ -135,7 +135,7 @@ const leastText = (io: Io, { path, file }: ShrunkGroup): string =>
 function effort(io: Io, { path }: SweepFolder, { seconds, runs }: Timing): string {
   const rate = seconds > 0 ? `, ${plainText(runs / seconds)} a second` : "";
   const lines: readonly (readonly [string, string])[] = [
-    ["took", `${seconds.toFixed(1)} s for ${countText(runs)} runs${rate}`],
+    ["took", `${seconds.toFixed(1)} s for ${countOf(runs, "run")}${rate}`],
     ["results", shown(io, join(path, "results.jsonl"))],
     ["page", shown(io, join(path, "sweep.html"))],
   ];

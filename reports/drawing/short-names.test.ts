@@ -44,3 +44,7 @@ test("names without words in common lose letters of the middle", (t) => {
     "bcde…qrstu",
   ]);
 });
+
+test("names stay whole where the width is unlimited", (t) => {
+  t.deepEqual(shown(["storage-a"], Number.POSITIVE_INFINITY), ["storage-a"]);
+});

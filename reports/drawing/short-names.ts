@@ -8,7 +8,9 @@ const perLetter = 7;
 export function shortNames(names: readonly string[], width: number): ReadonlyMap<string, string> {
   const room = Math.max(Math.floor(width / perLetter), 3);
   const whole = [...new Set(names)];
-  const texts = cutLetters(dropShared(whole, room), room);
+  const texts = whole.some((name) => isLong(name, room))
+    ? cutLetters(dropShared(whole, room), room)
+    : whole;
   return new Map(whole.map((name, index) => [name, texts[index] ?? name]));
 }
 

@@ -9,9 +9,12 @@ import { type OpenArrivals, poisson } from "../../sim/client/arrivals.ts";
 import { uniformKeys } from "../../sim/client/keys.ts";
 import { mixOf } from "../../sim/client/mix.ts";
 import { isRecorded, openLoop, type Workload } from "../../sim/client/workload.ts";
+import { restart } from "../../sim/faults/restart.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { lognormal } from "../../sim/kernel/distribution.ts";
 import type { RandomStream } from "../../sim/kernel/random.ts";
-import type { System } from "../../sim/kernel/system.ts";
-import { type Duration, toSeconds } from "../../sim/kernel/time.ts";
+import type { System, Zone } from "../../sim/kernel/system.ts";
+import { type Duration, ms, toSeconds } from "../../sim/kernel/time.ts";
 import { type Case, type Expectation, holds, type Scenario } from "../scenario.ts";
 import { drawNetwork } from "./draw-network.ts";
 import type { FuzzGenerator } from "./fuzz-scenario.ts";
@@ -32,7 +35,11 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
   if (typeof target === "function") {
     return (random) => {
       const run = target(random);
-      return { ...run, expect: withDefaultChecks({ expect: [], ...run }) };
+      return {
+        ...run,
+        system: withFlushTime(run.system),
+        expect: withDefaultChecks({ expect: [], ...run }),
+      };
     };
   }
   const template: Template = "deploy" in target ? defaultTemplate(target) : target;
@@ -49,8 +56,10 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
     const duration = (systemTiming(system).failover * wholeFrom(random, 2, 8)) as Duration;
     const workloads = tenants.length + (workload === undefined ? 0 : 1);
     const arrivals = drawArrivals(pick(random, [100, 200, 400]) / workloads, duration, random);
+    const mayRestart = swarm?.kinds?.includes("restart") !== false && oneIn(random, 3);
     return {
-      system,
+      system: withFlushTime(system),
+      faults: mayRestart ? restartDuringBursts(system, topology.zones, arrivals, random) : [],
       expect: withDefaultChecks(chosen),
       topology: { ...topology, ...drawNetwork(random) },
       ...(workload && { workload: concentrate(workload, arrivals, random) }),
@@ -65,6 +74,21 @@ export function customGenerator(target: CustomTarget): FuzzGenerator {
     };
   };
 }
+
+const flush = lognormal({ median: ms(0.5), p99: ms(3) });
+
+/** A disk without a flush time writes instantly, which would hide a response that is sent before the flush. */
+const withFlushTime = (system: System): System => ({
+  ...system,
+  deploy(plan) {
+    const deployment = system.deploy(plan);
+    return {
+      ...deployment,
+      machines: deployment.machines.map((machine) => ({ flush, ...machine })),
+    };
+  },
+  with: (changes) => withFlushTime(system.with(changes)),
+});
 
 const isControlRun = ({ expect, breaksInvariants }: Case): boolean =>
   breaksInvariants !== undefined || expect.some(({ expected }) => expected === "broken");
@@ -106,6 +130,21 @@ function drawArrivals(requests: number, duration: Duration, random: RandomStream
     { from: (index * period + length) as Duration, perSecond: 0 },
   ]);
   return poisson({ perSecond, rates: rates.flat() });
+}
+
+/** A write is unflushed for about a millisecond, so a restart at a random time would rarely hit one. */
+function restartDuringBursts(
+  system: System,
+  zones: readonly Zone[],
+  { rates = [] }: OpenArrivals,
+  random: RandomStream,
+): readonly FaultSpec[] {
+  const { machines } = system.deploy({ zones, clients: 1 });
+  return rates.flatMap(({ from, perSecond }, index) => {
+    if (perSecond === 0 || oneIn(random, 3)) return [];
+    const during = wholeFrom(random, from + 1, rates[index + 1]!.from) as Duration;
+    return [restart({ machine: pick(random, machines).name, from: during })];
+  });
 }
 
 /** Directs the same request types at a few keys, in new proportions. */

@@ -5,6 +5,7 @@ import {
   type SearchEvidence,
   seedEvidence,
 } from "../../properties/evidence.ts";
+import { BrokenPromise } from "../testing/broken-promise.ts";
 import { checkSeed, listSeeds, type SeedOptions } from "../testing/every-seed-holds.ts";
 import { type CustomTarget, customGenerator } from "./custom-target.ts";
 import { fuzzGenerators } from "./databases.ts";
@@ -48,9 +49,19 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
   let undecided: string | undefined;
   for (const seed of listSeeds(scenario, { seeds })) {
     const replay = `fuzz(${isNamed ? `"${target}"` : "target"}, ${JSON.stringify({ ...options, seeds: [seed] })})`;
-    const { cases, verdict, sentence } = checkSeed(scenario, seed, { ...rest, changes }, [replay]);
-    if (verdict === "unknown") undecided ??= `on seed ${seed}, ${sentence}`;
-    totals.add(seedEvidence(cases));
+    try {
+      const { cases, verdict, sentence } = checkSeed(scenario, seed, { ...rest, changes }, [
+        replay,
+      ]);
+      if (verdict === "unknown") undecided ??= `on seed ${seed}, ${sentence}`;
+      totals.add(seedEvidence(cases));
+    } catch (error) {
+      if (error instanceof BrokenPromise) throw error;
+      throw new Error(
+        `Seed ${seed} of ${scenario.name} threw ${String(error)}\nreplay: ${replay}`,
+        { cause: error },
+      );
+    }
   }
   const evidence = totals.summarize();
   undecided ??= explainEmptySearch(evidence);

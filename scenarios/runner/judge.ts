@@ -40,6 +40,8 @@ export interface Evidence {
   readonly cutShort: boolean;
   /** The system's guarantees that apply to this run and that the case does not name. */
   readonly guarantees?: readonly Expectation[];
+  /** See `SystemChecks`. */
+  readonly hasLocalVersions?: boolean | undefined;
   /** How many random faults were injected. Absent if none were requested. */
   readonly randomFaults?: number | undefined;
 }
@@ -125,7 +127,8 @@ function missingEvidence(
     );
   }
   if (rows.every(({ name }) => name === messagesConserved.name)) {
-    const reason = "only the simulator was checked; declare guarantees or add checks to `expect`";
+    const reason =
+      "no check of the system had anything to examine; see the checks left out, or add one to `expect`";
     found.push(missing("system-checked", "At least one check examines the system.", reason));
   }
   return found;
@@ -154,9 +157,15 @@ function expected(expectation: Expectation, evidence: Evidence): PropertyResult[
   const { property, expected: wanted, because } = expectation;
   const finding = findingOf(property, evidence);
   const row = result(property, finding, wanted, because);
-  if (property !== linearizable) return [row];
+  if (property !== linearizable || finding.checked === 0) return [row];
   const second = secondOpinion(finding, judgedInTheLog(evidence.history));
   if (second === undefined) return [row];
+  if (
+    evidence.hasLocalVersions &&
+    second.finding.verdict === "broken" &&
+    finding.verdict !== "broken"
+  )
+    return [row];
   const seconded = evidence.stopped === undefined ? second.finding : soFar(second.finding);
   // That two judges agree is never expected to break.
   const isOfTheLog = second.property === linearizableInTheLog;

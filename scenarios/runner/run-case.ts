@@ -135,6 +135,7 @@ export function runCase(
       ...outcome,
       guarantees,
       randomFaults: assembled.randomFaults,
+      hasLocalVersions: checks.hasLocalVersions,
       invariants,
       ...(finals === undefined ? {} : { finals }),
       measures,

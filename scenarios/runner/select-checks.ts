@@ -42,7 +42,7 @@ export function selectChecks(
         .every((each) =>
           keep(
             name,
-            each.exemption?.(run) ??
+            explainExemption(each, run) ??
               (chosen.modified?.faults && explainShortRecovery(each, run, recovery)),
           ),
         ),
@@ -56,7 +56,7 @@ export function selectChecks(
         each.property.name,
         explainControlRun(chosen) ??
           explainLongHistory(each, run) ??
-          each.exemption?.(run) ??
+          explainExemption(each, run) ??
           explainShortRecovery(each, run, recovery),
       ),
     );
@@ -80,6 +80,15 @@ const describeRun = (
   loadEnds,
   settle: (auditAt - loadEnds) as Duration,
 });
+
+/** In JavaScript, `condition && "reason"` gives false, which must not switch the check off. */
+function explainExemption(guarantee: Guarantee, run: RunConditions): string | undefined {
+  const reason: unknown = guarantee.exemption?.(run) || undefined;
+  if (reason === undefined || typeof reason === "string") return reason;
+  throw new RangeError(
+    `the exemption of ${guarantee.property.name} returned ${reason}: expected a reason as a string, or undefined`,
+  );
+}
 
 const explainControlRun = (chosen: Case): string | undefined =>
   isBrokenOnPurpose(chosen) ? "this control run breaks the protocol on purpose" : undefined;

@@ -10,6 +10,7 @@ import type { Timing } from "../../properties/timing.ts";
 import type { Driver } from "../../sim/client/driver.ts";
 import type { Deployment, Plan, System } from "../../sim/kernel/system.ts";
 import { defaults, type Settings, shownSettings, type Values } from "../../sim/parts/setting.ts";
+import { validateDeclarations } from "./validate-declarations.ts";
 
 /** What a protocol of one's own has to say; the rest has a default. */
 export interface Protocol<Table extends Settings> {
@@ -37,6 +38,7 @@ export function protocol<Table extends Settings = Record<never, never>>(
   spec: Protocol<Table>,
 ): SystemUnderTest {
   const { name, settings: table = {} as Table, posture, status, guarantees, timing } = spec;
+  validateDeclarations(spec);
   const withValues = (values: Values<Table>): System => ({
     name,
     settings: shownSettings(table, values),
@@ -49,6 +51,8 @@ export function protocol<Table extends Settings = Record<never, never>>(
     {
       invariants: [],
       smallGroup: wholeDeployment,
+      // `answer` numbers the writes of one store, which may be one of many or be rebuilt after a crash.
+      hasLocalVersions: spec.checks?.readCommits === undefined,
       ...(status && { status }),
       ...(guarantees && { guarantees }),
       ...(timing && { timing: () => timing }),

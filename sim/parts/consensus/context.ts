@@ -71,8 +71,13 @@ export interface LogReaders<Record extends Entry> {
 export interface LeaseDelegation<Record extends Entry> {
   /** Whether this leader may leave its lease to the machines. */
   mayDelegate(state: MemberState<Record>): boolean;
-  /** As leader: the follower has left it to its machine. */
-  noteCovered(state: MemberState<Record>, by: Address, effects: GroupEffects<Record>): void;
+  /** As leader: the follower delegated to its machine, in response to the heartbeat from time `sent`. */
+  noteCovered(
+    state: MemberState<Record>,
+    by: Address,
+    effects: GroupEffects<Record>,
+    sent?: LocalTime,
+  ): void;
   /** As leader: whether the follower needs no heartbeat. */
   isQuiet(state: MemberState<Record>, peer: Address): boolean;
   /** As follower: leaves the lease and the liveness of this leader to its machine. */

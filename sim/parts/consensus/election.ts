@@ -60,6 +60,7 @@ export function onPrepare<Record extends Entry>(
   { ballot, committed }: Prepare,
 ): void {
   const { state, at, effects } = context;
+  if (from === state.unresponsiveSuccessor) state.unresponsiveSuccessor = undefined;
   if (ballot < state.promised) {
     return effects.send(from, { kind: "outdated", promised: state.promised });
   }
@@ -110,6 +111,10 @@ export function onPromised<Record extends Entry>(
     candidacy.leases.push({ ballot, until: after(at, left) });
   }
   if (message.committed > candidacy.committed) candidacy.committed = message.committed;
+  const omitted = (message.records[0]?.lsn ?? message.committed + 1) - 1;
+  if (omitted > state.committed) candidacy.trimmed = Math.max(candidacy.trimmed ?? 0, omitted);
+  else if (message.committed > state.committed)
+    candidacy.confirmed = Math.max(candidacy.confirmed ?? 0, message.committed);
   if (!buggy(state, "elect-without-catching-up")) {
     for (const record of message.records) report(candidacy.reported, record);
   }

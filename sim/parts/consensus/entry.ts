@@ -7,6 +7,8 @@ import type { Positioned } from "../replicated-log.ts";
 export interface Entry extends Positioned {
   /** The leadership that proposed it, or proposed it again. */
   readonly ballot: Ballot;
+  /** Of a record that was proposed again: the ballot that created it. */
+  readonly origin?: Ballot;
   /** What it changes in the store. A new leader's first record, and nothing else, has an empty key. */
   readonly key: string;
   readonly bytes: number;
@@ -31,3 +33,12 @@ export const membershipIn = ({ order }: Entry): MembershipOrder | undefined =>
 
 /** Whether a new leader logged it first, to commit what it inherited. */
 export const opensBallot = ({ key }: Entry): boolean => key === "";
+
+/**
+ * A record is computed from the ones before it, so the ballots that created a log's records never
+ * decrease. Where they do, `next` is left over from a log that a later leader has replaced.
+ */
+export const isLeftOver = (previous: Entry | undefined, next: Entry | undefined): boolean =>
+  previous !== undefined &&
+  next !== undefined &&
+  (next.origin ?? next.ballot) < (previous.origin ?? previous.ballot);

@@ -58,7 +58,7 @@ export function acknowledge<Record extends Entry>(
 export function onHeartbeat<Record extends Entry>(
   context: Context<Record>,
   from: Address,
-  { ballot, committed, renew, delegate }: Heartbeat,
+  { ballot, committed, renew, delegate, sent }: Heartbeat,
 ): void {
   const { state, at, effects, protocol } = context;
   if (!obey(context, from, ballot)) return;
@@ -71,7 +71,7 @@ export function onHeartbeat<Record extends Entry>(
   const ack = { kind: "heartbeat-ack", ballot, renew: granted, upTo, committed: applied } as const;
   if (delegate !== true || state.promiseDurable < ballot) return effects.send(from, ack);
   protocol.delegation?.leave(state, from, ballot, effects);
-  effects.send(from, { delegated: true, ...ack });
+  effects.send(from, { delegated: true, sent, ...ack });
 }
 
 /** Notes the lease until it is over, beside leases of earlier ballots that may still run. */

@@ -23,13 +23,14 @@ export function beginHandOver<Record extends Entry>(context: Context<Record>): v
   handOverIfReady(context);
 }
 
-/** The follower with most of the log; among equals the first member. */
+/** The follower with most of the log; among equals the first. One that ignored a handover comes last. */
 function mostAdvanced(state: MemberState<Entry>): Address | undefined {
   let best: Address | undefined;
   let most = -1;
   for (const [peer, { persisted }] of state.progress) {
-    if (persisted <= most || state.logMembers.includes(peer)) continue;
-    most = persisted;
+    const rank = peer === state.unresponsiveSuccessor ? 0 : persisted + 1;
+    if (rank <= most || state.logMembers.includes(peer)) continue;
+    most = rank;
     best = peer;
   }
   return best;
@@ -50,6 +51,7 @@ export function handOverIfReady<Record extends Entry>(context: Context<Record>):
   }
   stepDown(context);
   state.leader = successor;
+  state.unresponsiveSuccessor = successor;
 }
 
 /** The successor does not catch up: serve again rather than stand still. */

@@ -50,7 +50,7 @@ export function sendHeartbeats<Record extends Entry>({
   const { last } = state.log;
   state.told = committed;
   const beat = { kind: "heartbeat", ballot, committed, last, renew } as const;
-  const message = delegation?.mayDelegate(state) ? { delegate: true, ...beat } : beat;
+  const message = delegation?.mayDelegate(state) ? { delegate: true, sent: at, ...beat } : beat;
   state.beating = false;
   state.isRoused = false;
   for (const peer of state.peers) {

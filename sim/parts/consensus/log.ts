@@ -5,10 +5,11 @@ import {
   emptyLog,
   type Lsn,
   overwrite,
+  recordAt,
   recordsBetween,
   truncateAfter,
 } from "../replicated-log.ts";
-import { type Entry, opensBallot } from "./entry.ts";
+import { type Entry, isLeftOver, opensBallot } from "./entry.ts";
 import { noteLogged } from "./membership.ts";
 import type { Append, GroupEffects } from "./messages.ts";
 import { buggy } from "./settings.ts";
@@ -26,10 +27,14 @@ export function putRecord<Record extends Entry>(state: MemberState<Record>, reco
   if (lsn > state.log.last) append(state.log, record);
   else if (lsn >= state.log.first) overwrite(state.log, record);
   if (state.durable >= lsn) state.durable = (lsn - 1) as Lsn;
-  if (opensBallot(record)) truncateAfter(state.log, lsn);
+  if (voidsSuffix(state, record)) truncateAfter(state.log, lsn);
   const newestMembership = memberships[memberships.length - 1]!.lsn;
   if (record.order !== undefined || lsn <= newestMembership) noteLogged(state, record);
 }
+
+/** An earlier leader's first record can arrive again. What that leader logged after it may be committed. */
+const voidsSuffix = ({ log }: MemberState<Entry>, record: Entry): boolean =>
+  opensBallot(record) && isLeftOver(record, recordAt(log, record.lsn + 1));
 
 /** Writes records to this member's disk, with what it knows to be committed. */
 export function persistRecords<Record extends Entry>(
@@ -86,7 +91,7 @@ export function takeIn<Record extends Entry>(
     if (record.lsn < state.log.first || ballotAt(state, record.lsn) === record.ballot) continue;
     // What is committed is the same everywhere, under whatever ballot it was learned.
     if (record.lsn <= state.committed) continue;
-    if (opensBallot(record) && state.log.last > record.lsn) effects.mark("suffix-truncated");
+    if (voidsSuffix(state, record)) effects.mark("suffix-truncated");
     putRecord(state, record);
     first ??= record;
   }

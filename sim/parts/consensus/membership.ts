@@ -22,7 +22,7 @@ export function whyNotChange(state: MemberState<Entry>): "not-leader" | "not-set
 /** A record has taken its position in the log: a membership in it counts from now on. */
 export function noteLogged(state: MemberState<Entry>, record: Entry): void {
   const { lsn } = record;
-  const opens = opensBallot(record);
+  const opens = opensBallot(record) && state.log.last === lsn;
   const newest = state.memberships[state.memberships.length - 1]!;
   // What stood there before is gone; behind a leader's first record everything is.
   if (newest.lsn === lsn || (opens && newest.lsn > lsn)) {

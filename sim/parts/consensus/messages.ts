@@ -40,6 +40,8 @@ export interface Heartbeat {
   readonly renew: LocalTime | undefined;
   /** Leave lease and liveness to our machines from now on (`LeaseDelegation`). */
   readonly delegate?: boolean;
+  /** With `delegate`: when the leader sent it, on its own clock. */
+  readonly sent?: LocalTime;
 }
 
 /** Follower to leader: the lease asked for at `renew` is granted; `upTo` as in an append-ack. */
@@ -51,6 +53,8 @@ export interface HeartbeatAck {
   /** What the follower knows to be committed. */
   readonly committed: Lsn;
   readonly delegated?: boolean;
+  /** With `delegated`: the `sent` time of the heartbeat. */
+  readonly sent?: LocalTime | undefined;
 }
 
 /** Leader to follower, when no append is due soon: everything up to `committed` is committed. */

@@ -54,7 +54,7 @@ export function onAppendRefused<Record extends Entry>(
 export function onHeartbeatAck<Record extends Entry>(
   context: Context<Record>,
   from: Address,
-  { ballot, renew, upTo, committed, delegated }: HeartbeatAck,
+  { ballot, renew, upTo, committed, delegated, sent }: HeartbeatAck,
 ): void {
   const { state, at, effects, protocol } = context;
   if (!hears(context, from, ballot)) return;
@@ -69,6 +69,6 @@ export function onHeartbeatAck<Record extends Entry>(
   if (upTo < state.log.last && upTo === progress.stalledAt) rewind(context, from, upTo);
   progress.stalledAt = upTo;
   if (committed > progress.knows) progress.knows = committed;
-  if (delegated === true) protocol.delegation?.noteCovered(state, from, effects);
+  if (delegated === true) protocol.delegation?.noteCovered(state, from, effects, sent);
   handOverIfReady(context);
 }

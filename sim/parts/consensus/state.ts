@@ -82,6 +82,10 @@ export interface Candidacy<Record extends Entry> {
   released: Ballot[];
   /** Best record reported so far for each position above our commit. */
   reported: Map<number, Record>;
+  /** The highest position that a voter could not report, because it had trimmed its log. */
+  trimmed?: number;
+  /** The highest commit of a voter that reported every record up to it. */
+  confirmed?: number;
   /** Highest commit that a promise reported. */
   committed: Lsn;
 }
@@ -103,6 +107,8 @@ export interface LeaderState {
   progress: Map<Address, Progress>;
   /** It serves nobody any more, and waits for this follower to catch up. */
   successor: Address | undefined;
+  /** The last successor, until it starts its election. A draining one never does. */
+  unresponsiveSuccessor?: Address | undefined;
   /** Followers have been told of the commit up to here. */
   told: Lsn;
   noticeDue: boolean;

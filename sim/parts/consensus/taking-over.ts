@@ -6,6 +6,7 @@
 import { type Lsn, recordAt, recordsBetween } from "../replicated-log.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
+import { isLeftOver } from "./entry.ts";
 import { sendHeartbeats, tryToServe } from "./lease.ts";
 import { persistRecords, putRecord } from "./log.ts";
 import { unknownProgress } from "./membership.ts";
@@ -41,7 +42,7 @@ function proposeAgain<Record extends Entry>(
   inherited: readonly Record[],
 ): void {
   const { promised: ballot } = state;
-  for (const record of inherited) putRecord(state, { ...record, ballot });
+  for (const record of inherited) putRecord(state, { origin: record.ballot, ...record, ballot });
   state.ownFrom = (state.committed + inherited.length + 1) as Lsn;
   putRecord(state, protocol.store.firstRecord(state.ownFrom, ballot));
   state.matched = state.log.last;
@@ -69,10 +70,14 @@ function inheritedRecords<Record extends Entry>(state: MemberState<Record>): Rec
   const inherited: Record[] = [];
   for (let lsn = state.committed + 1; ; lsn += 1) {
     const record = candidacy.reported.get(lsn);
-    if (record === undefined) break;
+    const previous = inherited.at(-1) ?? recordAt(state.log, state.committed);
+    if (record === undefined || isLeftOver(previous, record)) break;
     inherited.push(record);
   }
   const reaches = state.committed + inherited.length;
   const sound = !buggy(state, "elect-without-catching-up");
-  return sound && reaches < candidacy.committed ? undefined : inherited;
+  // Uncommitted records at the trimmed positions may not be the ones that were committed.
+  const isIncomplete =
+    reaches < candidacy.committed || (candidacy.trimmed ?? 0) > (candidacy.confirmed ?? 0);
+  return sound && isIncomplete ? undefined : inherited;
 }

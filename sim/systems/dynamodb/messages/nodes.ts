@@ -53,6 +53,8 @@ export interface Heartbeat {
   readonly life: number;
   /** Replies up to this one have been heard. */
   readonly heard: number;
+  /** The receiver's `life` that `heard` refers to. Reply numbers start over after a restart. */
+  readonly heardLife?: number;
 }
 
 export interface HeartbeatReply {
@@ -85,6 +87,8 @@ export interface Covered {
   readonly by: Address;
   /** Nodes of all followers: a majority of the group must grant. */
   readonly peers: readonly Address[];
+  /** When the leader sent the heartbeat to which the follower agreed. */
+  readonly sent?: LocalTime | undefined;
 }
 
 /** Leader to its node: I do not lead any more. */

@@ -48,6 +48,8 @@ export interface Item {
 export interface LogRecord {
   readonly lsn: Lsn;
   readonly ballot: Ballot;
+  /** Of a record that was proposed again: the ballot that created it. */
+  readonly origin?: Ballot;
   readonly key: string;
   readonly value: Value | undefined;
   readonly bytes: number;

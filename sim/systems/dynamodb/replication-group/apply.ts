@@ -101,7 +101,7 @@ export function checkpointIfDue(state: ReplicaState, before: Lsn, effects: Repli
   const { checkpointEvery, retainedRecords } = state.setup.config;
   const due = Math.max(checkpointEvery, state.items.size);
   if (state.committed - state.checkpointed < due) return;
-  const kept = Math.max(retainedRecords, state.committed - before);
+  const kept = Math.max(retainedRecords, state.committed - before, 1);
   const recent = Math.max(state.log.first, state.committed + 1 - kept);
   // What is not archived stays.
   const archived = state.setup.archive === undefined ? undefined : state.upkeep?.archived;

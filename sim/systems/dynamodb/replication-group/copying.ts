@@ -23,10 +23,12 @@ export function sendCopy(
   const items = state.logMembers.includes(to) ? [] : entriesOf(state.items);
   // What is still to be passed on to those who follow the log comes along.
   const from = Math.min(upTo, followedByAll(state) ?? upTo) + 1;
-  const records = recordsBetween(state.log, Math.max(from, state.log.first), state.log.last);
+  // So does the last committed record, which a future leader needs to tell what may follow it.
+  const first = Math.max(Math.min(from, upTo), state.log.first);
+  const records = recordsBetween(state.log, first, state.log.last);
   let bytes = 0;
   for (const [key, item] of items) bytes += key.length + item.bytes;
-  for (const record of records) bytes += record.bytes;
+  for (const record of records) if (record.lsn >= from) bytes += record.bytes;
   effects.mark("copy-sent");
   const group = groupOf(state);
   const copy = { kind: "copy", ballot, items, upTo, records, group } as const;

@@ -76,13 +76,18 @@ export function onLeaderNodeSilent(
 }
 
 /** As leader: this follower has left it to the nodes; it needs no heartbeats of its own. */
-export function noteCovered(state: ReplicaState, by: Address, effects: ReplicaEffects): void {
+export function noteCovered(
+  state: ReplicaState,
+  by: Address,
+  effects: ReplicaEffects,
+  sent?: LocalTime,
+): void {
   const { node, partition } = state.setup;
   if (node === undefined || partition === undefined || state.covered.includes(by)) return;
   state.covered.push(by);
   const { promised: ballot } = state;
   const peers = state.peers.map(doorOf);
-  effects.send(node, { kind: "covered", partition, ballot, by: doorOf(by), peers });
+  effects.send(node, { kind: "covered", partition, ballot, by: doorOf(by), peers, sent });
 }
 
 /** As leader: the node of this follower has taken its word back, or is silent. */

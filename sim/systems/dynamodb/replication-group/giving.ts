@@ -56,11 +56,11 @@ const beginning = (state: ReplicaState, { wanted }: Join): NonNullable<JoinPart[
   older: recordsBetween(state.log, olderFrom(state, wanted), state.committed),
 });
 
-/** A storage replica needs of the log what is still to be passed on to those who follow it. */
+/** A storage replica needs the last committed record, and those that GSIs and the stream still lack. */
 function olderFrom(state: ReplicaState, wanted: Join["wanted"]): number {
   const { log, committed } = state;
   if (wanted === "log") return log.first;
-  return Math.max(log.first, Math.min(committed, followedByAll(state) ?? committed) + 1);
+  return Math.max(log.first, Math.min(committed, (followedByAll(state) ?? committed) + 1));
 }
 
 /** Items from `from` on, as many as fit. */

@@ -57,7 +57,11 @@ export function beginJoining(
 export function onJoinTimer(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {
   const { joining } = state;
   if (joining === undefined) return;
-  if (between(joining.answered, at) > state.setup.config.joinPatience) {
+  // A replica that has been added gets the log instead of responses, and may need a while to catch up.
+  if (
+    Math.min(between(joining.answered, at), between(state.heard, at)) >
+    state.setup.config.joinPatience
+  ) {
     effects.mark("join-given-up");
     return giveUp(state, effects);
   }

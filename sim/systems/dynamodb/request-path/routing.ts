@@ -74,8 +74,16 @@ export function onRoutesFound(
 }
 
 /** Mostly it is the route that the request has taken meanwhile: then there is no need to search for it. */
-const isKnown = ({ cached }: RouterState, routes: readonly Route[], taken: Route | undefined) =>
-  routes.length === 1 && isSame(routes[0]!, taken) && cached.has(routes[0]!.id);
+const isKnown = (
+  { cached, setup }: RouterState,
+  routes: readonly Route[],
+  taken: Route | undefined,
+) =>
+  routes.length === 1 &&
+  isSame(routes[0]!, taken) &&
+  cached.has(routes[0]!.id) &&
+  // A full cache may have evicted the route and then learned an older version.
+  cached.size < setup.config.routesCached;
 
 /**
  * The node knows better, or not: with newer routes the request goes on at once, without any the

@@ -78,6 +78,19 @@ export function onCovered(
   peerOf(state, by, at);
 }
 
+/** A follower's agreement can be overtaken by its own withdrawal. The leader must then ask again. */
+export function dropIfWithdrawn(
+  state: NodeState,
+  { partition, by, sent }: Covered,
+  effects: NodeEffects,
+): void {
+  const { withdrawn, restarted } = state.peers.get(by) ?? {};
+  const isStale = [withdrawn?.get(partition), restarted].some(
+    (time) => time !== undefined && sent !== undefined && time > sent,
+  );
+  if (isStale) loseDelegatedLease(state, partition, by, effects);
+}
+
 export function onUncover(state: NodeState, { partition }: Uncover): void {
   state.covers.set(partition, undefined);
 }

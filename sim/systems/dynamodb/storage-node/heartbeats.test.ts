@@ -135,3 +135,48 @@ test("what a follower has taken back is said in every reply until the other has 
   t.deepEqual(taken(1), ["q"]);
   t.deepEqual(taken(3), []);
 });
+
+test("an agreement that arrives after its withdrawal or a restart does not renew the lease", (t) => {
+  for (const withdrawal of [reply(250_000, 1, ["p"]), reply(250_000, 1, [], 240_000)]) {
+    const self = node();
+    self.tell("storage-b", withdrawal, 251_000);
+    self.tell(
+      "p@self",
+      {
+        kind: "covered",
+        partition: "p",
+        ballot: ballotOf(1, 0),
+        by: b!,
+        peers: [b!, c!],
+        sent: 200_000 as LocalTime,
+      },
+      502_000,
+    );
+    self.tell("storage-b", reply(750_000, 2, [], withdrawal.life), 751_000);
+    t.is(leaseAt(self, 1, 752_000), undefined);
+  }
+});
+
+test("a reply number from another life of the node does not confirm a withdrawal", (t) => {
+  const self = node();
+  self.tell("q@self", { kind: "unfollow", partition: "q" }, 1_000);
+  const heartbeat = {
+    kind: "beat",
+    asked: 0 as LocalTime,
+    life: 0,
+    heard: 9,
+    heardLife: -1,
+  } as const;
+  t.deepEqual(sent(self.tell("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack, [
+    "q",
+  ]);
+});
+
+test("a node withdraws its grant for a replica that it has given up", (t) => {
+  const self = node();
+  self.tell("q@self", { kind: "give-up", partition: "q" }, 1_000);
+  const heartbeat = { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 } as const;
+  t.deepEqual(sent(self.tell("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack, [
+    "q",
+  ]);
+});

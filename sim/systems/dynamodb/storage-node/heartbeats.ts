@@ -14,7 +14,13 @@ import { type NodeEffects, type NodeState, type Peer, peerOf } from "./node-stat
 export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeEffects): void {
   const { heartbeat, detection, leaderLease } = state.setup.config;
   for (const [node, peer] of state.peers) {
-    effects.send(node, { kind: "beat", asked: at, life: state.life, heard: peer.heard });
+    effects.send(node, {
+      kind: "beat",
+      asked: at,
+      life: state.life,
+      heard: peer.heard,
+      heardLife: peer.life,
+    });
     if (!peer.deaf && between(peer.answered, at) > detection) {
       peer.deaf = true;
       forgetFollower(state, node, effects);
@@ -34,7 +40,7 @@ const nothing: readonly string[] = [];
 export function onHeartbeat(
   state: NodeState,
   from: Address,
-  { asked, life, heard }: Heartbeat,
+  { asked, life, heard, heardLife = state.life }: Heartbeat,
   at: LocalTime,
   effects: NodeEffects,
 ): void {
@@ -47,7 +53,7 @@ export function onHeartbeat(
     peer.beatLife = life;
   }
   const { takenBack: taken } = peer;
-  if (taken.size > 0) {
+  if (taken.size > 0 && heardLife === state.life) {
     for (const [partition, number] of taken) if (number <= heard) taken.delete(partition);
   }
   peer.beat = at;
@@ -68,9 +74,16 @@ export function onHeartbeatReply(
 ): void {
   const peer = peerOf(state, from, at);
   if (reply.life < peer.life) return;
-  if (reply.life > peer.life) startAnew(state, from, peer, reply.life, effects);
+  if (reply.life > peer.life) {
+    peer.restarted = at;
+    startAnew(state, from, peer, reply.life, effects);
+  }
   if (!state.setup.config.bugs.includes("beats-renew-what-was-taken-back")) {
-    for (const partition of reply.takenBack) loseDelegatedLease(state, partition, from, effects);
+    for (const partition of reply.takenBack) {
+      peer.withdrawn ??= new Map();
+      peer.withdrawn.set(partition, at);
+      loseDelegatedLease(state, partition, from, effects);
+    }
   }
   if (peer.granted === undefined || reply.asked > peer.granted) peer.granted = reply.asked;
   if (reply.number > peer.heard) peer.heard = reply.number;

@@ -50,6 +50,10 @@ export interface Peer {
   silent: boolean;
   /** It has not answered, and the leaders that it covered have been told. */
   deaf: boolean;
+  /** By partition: when a reply last withdrew its grant. */
+  withdrawn?: Map<string, LocalTime>;
+  /** When a reply last showed that the peer had restarted, which withdraws all grants. */
+  restarted?: LocalTime;
 }
 
 export interface NodeState {

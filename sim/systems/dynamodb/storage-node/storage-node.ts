@@ -11,7 +11,7 @@ import type { NodeRecord } from "../messages/records.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { askForTables } from "../table-life/following.ts";
 import { armCapacityReports, onAllocations, onCapacityTimer, onRatesChanged } from "./capacity.ts";
-import { onCovered, onFollow, onUncover, onUnfollow } from "./delegated-leases.ts";
+import { dropIfWithdrawn, onCovered, onFollow, onUncover, onUnfollow } from "./delegated-leases.ts";
 import { reportHealth } from "./health.ts";
 import { onHeartbeat, onHeartbeatReply, onHeartbeatTimer } from "./heartbeats.ts";
 import {
@@ -106,7 +106,8 @@ function onMessage(
     case "unfollow":
       return onUnfollow(state, message, at);
     case "covered":
-      return onCovered(state, message, at);
+      onCovered(state, message, at);
+      return dropIfWithdrawn(state, message, effects);
     case "uncover":
       return onUncover(state, message);
     case "route-changed":
@@ -118,6 +119,8 @@ function onMessage(
     case "host-replica":
       return onHostReplica(state, message, effects);
     case "give-up":
+      // Otherwise this node would keep vouching for a replica that no longer exists.
+      onUnfollow(state, { kind: "unfollow", partition: message.partition }, at);
       return onGiveUp(state, message.partition, effects);
     case "table-steps":
       return onTableSteps(state, from, message, effects);

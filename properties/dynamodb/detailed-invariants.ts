@@ -3,7 +3,9 @@ import { consumersKeepOrder } from "./detailed-invariants/consumers-keep-order.t
 import { itemsMatchTheLog } from "./detailed-invariants/items-match-the-log.ts";
 import { leasesAreGranted } from "./detailed-invariants/leases-are-granted.ts";
 import { onlyLeadersCommit } from "./detailed-invariants/only-leaders-commit.ts";
+import { quorumReadsRespectLeases } from "./detailed-invariants/quorum-reads-respect-leases.ts";
 import { readsMatchTheItems } from "./detailed-invariants/reads-match-the-items.ts";
+import { recordsFollowTheirPredecessors } from "./detailed-invariants/records-follow-their-predecessors.ts";
 import { splitsDivideTraffic } from "./detailed-invariants/splits-divide-traffic.ts";
 import { streamImagesMatch } from "./detailed-invariants/stream-images-match.ts";
 import { transactionsReleaseItems } from "./detailed-invariants/transactions-release-items.ts";
@@ -19,8 +21,10 @@ export const detailedInvariants: readonly Invariant[] = [
   votesAreValid,
   leasesAreGranted,
   onlyLeadersCommit,
+  recordsFollowTheirPredecessors,
   itemsMatchTheLog,
   readsMatchTheItems,
+  quorumReadsRespectLeases,
   transactionsReleaseItems,
   writesFollowReaders,
   versionsNeverRegress,

@@ -60,6 +60,16 @@ export const lostGroup: Exemption = ({ faults, world }) => {
   return undefined;
 };
 
+/** A drained node does not lead again until it restarts, and a shortened run can omit the restart. */
+export const drainedGroup: Exemption = ({ world }) => {
+  const group = replicationGroups(world).find(
+    ({ members, views }) =>
+      views.length === members.length &&
+      views.every(({ state }) => state.draining || state.setup.kind === "log"),
+  );
+  return group && `${group.members.join(", ")} were all drained and never restarted`;
+};
+
 /** The model keeps one copy of a stream shard, of a consumer's state and of the archive. */
 export const lostOnlyCopy: Exemption = ({ faults }) => {
   const machine = faults

@@ -55,7 +55,7 @@ const hasGlobalTable = hasTable(({ replica }) => replica !== undefined);
 const weakReads = anyOf(unsafeQuorum, unsafeLeases, (run) =>
   hasGlobalTable(run) ? "a global table is only eventually consistent across Regions" : undefined,
 );
-const unsettled = anyOf(unsafeQuorum, lostGroup, stillWriting);
+const unsettled = anyOf(unsafeQuorum, lostGroup, drainedGroup, stillWriting);
 
 const strongScope =
   "any faults except disks that lie about flushes and clock error above clockBound; not on eventually consistent global tables";
@@ -82,7 +82,8 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "consistency",
     property: queriesAgree,
     scope: `strongly consistent queries; ${strongScope}`,
-    isRelevant: hasRequest("query"),
+    // A single group has no partition keys, so its queries return the whole store.
+    isRelevant: (run) => isFleet(run) && hasRequest("query")(run),
     exemption: anyOf(weakReads, skippedWrites),
   },
   {
@@ -97,7 +98,14 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: acknowledgedWritesSurvive,
     scope:
       "all writes; any faults except disks that lie about flushes and two lost disks in a group; on global tables, only puts without clock skew",
-    exemption: anyOf(unsafeQuorum, lostGroup, regionConflicts, skippedWrites, blockedFinalReads),
+    exemption: anyOf(
+      unsafeQuorum,
+      lostGroup,
+      drainedGroup,
+      regionConflicts,
+      skippedWrites,
+      blockedFinalReads,
+    ),
   },
   {
     kind: "durability",
@@ -111,7 +119,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healedScope,
-    exemption: anyOf(unsafeQuorum, lostGroup, blockedFinalReads),
+    exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads),
   },
   { kind: "recovery", property: groupsRecover, scope: healedScope, exemption: unsettled },
   {
@@ -164,6 +172,6 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: expiredItemsAreGone,
     scope: `tables with TTL; ${healedScope}`,
     isRelevant: hasTable(({ expiry }) => expiry !== undefined),
-    exemption: anyOf(unsafeQuorum, lostGroup),
+    exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup),
   },
 ];

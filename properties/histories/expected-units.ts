@@ -7,6 +7,7 @@ import { type History, isPaged, type Operation } from "../../sim/client/history.
 import { readUnits, writeUnits } from "../rules/capacity-units.ts";
 import { partsAsOperations, writesOf } from "./parts-as-operations.ts";
 import { mayLeave, type Possible, possibleWrites, writesByItem } from "./possible-writes.ts";
+import { requestsOf } from "./singly.ts";
 
 /**
  * For each operation that is charged, in their order, the units that it may have consumed on the table
@@ -19,7 +20,10 @@ export const expectedUnits = (history: History): Map<Operation, readonly number[
 export function* eachExpected({
   operations,
 }: History): Generator<[operation: Operation, units: readonly number[]], void> {
-  const single = operations.flatMap((each) => (each.parts === undefined ? each : writesOf(each)));
+  // A transaction that is replayed with its token does not write again.
+  const single = requestsOf(operations).flatMap((each) =>
+    each.parts === undefined ? each : writesOf(each),
+  );
   const items = new Map(
     [...writesByItem(single)].map(([key, writes]) => [key, knownOf(writes)] as const),
   );

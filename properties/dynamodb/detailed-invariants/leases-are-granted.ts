@@ -1,4 +1,4 @@
-import type { World } from "../../../sim/kernel/observer.ts";
+import type { Step, World } from "../../../sim/kernel/observer.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { type Ballot, ballotText, noBallot } from "../../../sim/parts/ballot.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -7,7 +7,6 @@ import { doorOf } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Invariant } from "../../property.ts";
 import { isMajority } from "../../rules/majority.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
-import { serves } from "../invariants/lease-exclusion.ts";
 import { countingWatcher } from "./counting-watcher.ts";
 
 /** `lease-exclusion` needs an election at the right moment. This check fails as soon as one could do harm. */
@@ -20,10 +19,8 @@ export const leasesAreGranted: Invariant = {
   onOccasion: true,
   watch: (world) =>
     countingWatcher((step, count) => {
-      const { who, event } = step.by(replica)!;
-      if (event?.kind !== "message" || !serves(who)) return undefined;
-      if (event.message.kind !== "forward" && event.message.kind !== "heartbeat-ack")
-        return undefined;
+      const who = findAffectedLeader(world, step);
+      if (who?.state.role !== "leader") return undefined;
       count();
       const {
         peers,
@@ -49,15 +46,34 @@ export const leasesAreGranted: Invariant = {
     }),
 };
 
+/** The check runs when a leader uses or renews its lease, and when a follower withdraws its delegation. */
+function findAffectedLeader(world: World, step: Step): ReplicaView | undefined {
+  const { who, event, effects } = step.by(replica)!;
+  if (effects.some((effect) => effect.kind === "send" && effect.message.kind === "unfollow")) {
+    return who.state.peers
+      .map((peer) => world.at(peer, replica))
+      .find((view) => view?.state.role === "leader");
+  }
+  const kind = event?.kind === "message" ? event.message.kind : undefined;
+  return kind === "forward" || kind === "heartbeat-ack" ? who : undefined;
+}
+
 /** Returns when the last grant that the leader or its node counts for this follower began, on the leader's clock. */
 function lastGrant(
   world: World,
-  { state: { progress, setup } }: ReplicaView,
+  { state: { progress, setup, covered } }: ReplicaView,
   peer: Address,
 ): number {
   const own = progress.get(peer)?.granted ?? Number.NEGATIVE_INFINITY;
   const node = setup.node && world.at(setup.node, storageNode)?.state;
-  const since = node?.covers.get(setup.partition ?? "")?.since.get(doorOf(peer));
+  const { partition = "", established } = setup;
+  // The groups that a run starts with have delegated from the beginning.
+  const isInitial =
+    established === true &&
+    node?.life === 0 &&
+    !node.covers.has(partition) &&
+    covered.includes(peer);
+  const since = isInitial ? 0 : node?.covers.get(partition)?.since.get(doorOf(peer));
   const granted = node?.peers.get(doorOf(peer))?.granted;
   return since !== undefined && granted !== undefined && granted >= since
     ? Math.max(own, granted)

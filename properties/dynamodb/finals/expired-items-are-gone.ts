@@ -23,6 +23,8 @@ export const expiredItemsAreGone: FinalProperty = {
         for (const [key, item] of entriesOf(state.items)) {
           const expiry = expiryIn(derived.table, item);
           if (item.value === undefined || expiry === undefined) continue;
+          // TTL must wait for a prepared transaction, which `no-item-is-prepared-forever` checks.
+          if (item.extras?.transaction !== undefined) continue;
           checked += 1;
           if (expiry >= limit || expiry < limit - fiveYears) continue;
           const reason = `${address} still has ${key}, which expired at ${expiry} s`;

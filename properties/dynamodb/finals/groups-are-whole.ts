@@ -2,6 +2,7 @@ import { counted } from "../../../sim/parts/counted.ts";
 import { whyNotCovering } from "../../../sim/parts/key-range.ts";
 import { entriesOf } from "../../../sim/parts/ordered-map.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { FinalProperty, Finding, World } from "../../property.ts";
 import { type FleetGroup, fleetGroups } from "../groups/fleet-groups.ts";
 
@@ -40,7 +41,8 @@ function whyNotAgreed(
   world: World,
   { partition, members, leader }: FleetGroup,
 ): string | undefined {
-  if (leader === undefined) return `nobody leads ${partition}`;
+  if (members.every((member) => isUntouched(world.at(member, replica)?.state))) return undefined;
+  if (leader === undefined) return `${partition} has no leader among ${members.join(", ")}`;
   const { committed, items, range, setup } = leader.state;
   return firstOf(members, (member) => {
     const other = world.at(member, replica)?.state;
@@ -57,6 +59,13 @@ function whyNotAgreed(
     return same ? undefined : `${member} and ${leader.address} hold different items`;
   });
 }
+
+/** Replicas start on demand, so a group that has only been read may have no running leader. */
+const isUntouched = (state: Readonly<ReplicaState> | undefined): boolean =>
+  state === undefined ||
+  (state.setup.established === true &&
+    state.log.last <= (state.setup.born ?? 0) &&
+    (state.role === "leader" || state.delegated !== undefined));
 
 function firstOf<Item>(
   items: readonly Item[],

@@ -37,7 +37,8 @@ export const indexesConverge: FinalProperty = {
         }
       }
     }
-    if (checked === 0) return { verdict: "unknown", checked, reason: "no table has an index" };
+    if (checked === 0)
+      return { verdict: "unknown", checked, reason: "no table with a GSI has any items" };
     return {
       verdict: "holds",
       checked,

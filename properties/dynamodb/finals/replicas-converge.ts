@@ -46,7 +46,8 @@ function summary(busy: readonly ReplicationGroup[]): string {
 
 function whyNotConverged({ members, logMembers, views }: ReplicationGroup): string | undefined {
   if (views.length < members.length) {
-    return `only ${views.length} of ${counted(members.length, "replica")} are running`;
+    const missing = members.filter((member) => views.every(({ address }) => address !== member));
+    return `only ${views.length} of ${counted(members.length, "replica")} are running; missing: ${missing.join(", ")}`;
   }
   const [first, ...others] = views.filter(({ address }) => !logMembers.includes(address));
   if (first === undefined) return `${members.join(", ")} hold no items`;

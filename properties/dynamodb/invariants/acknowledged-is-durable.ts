@@ -82,8 +82,12 @@ function acknowledgedBy(
   { log }: Readonly<ReplicaState>,
 ): LogRecord | undefined {
   if (effect.kind !== "send" || effect.message.kind !== "done") return undefined;
-  const { request, version = 0 } = effect.message;
-  const record = recordAt(log, version);
+  const { request, version = 0, parts } = effect.message;
+  // A single-partition transaction reports one version for each item.
+  const record = recordAt(
+    log,
+    parts?.reduce((last, part) => Math.max(last, part.version ?? 0), 0) ?? version,
+  );
   // An answered read carries the version of somebody's write, not its own request's.
   return record?.request === request ? record : undefined;
 }

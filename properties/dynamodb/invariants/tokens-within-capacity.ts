@@ -49,7 +49,12 @@ export const tokensWithinCapacity: Invariant = {
       after(step) {
         const { passages = [] } = follow(step) ?? {};
         // When the first request passes, whoever is there from the beginning has started.
-        if (!looked && passages.some(({ kind }) => kind !== "started")) {
+        // A change of capacity can precede it.
+        if (
+          !looked &&
+          (passages.some(({ kind }) => kind !== "started") ||
+            step.by(globalAdmissionControl)?.event?.kind === "message")
+        ) {
           looked = true;
           setup = allRegions(world);
         }

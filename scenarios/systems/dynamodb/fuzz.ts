@@ -10,10 +10,10 @@ import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs
 import { drawTableRun } from "./fuzz/table-run.ts";
 
 const weights: readonly (readonly [FuzzGenerator, number])[] = [
-  [drawTableRun, 9],
+  [drawTableRun, 10],
   [drawGroupRun, 5],
-  [drawCapacityRun, 3],
-  [drawGlobalTableRun, 1],
+  [drawCapacityRun, 4],
+  [drawGlobalTableRun, 2],
   [drawStrongTableRun, 2],
 ];
 

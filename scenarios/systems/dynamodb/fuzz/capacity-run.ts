@@ -17,13 +17,15 @@ const provisioned = 200;
 
 /** An overloaded table. Token buckets count in seconds, so these runs are long, sparse and use the default timers. */
 export const drawCapacityRun: FuzzGenerator = (random) => {
-  const duration = seconds(pick(random, [10, 16]));
+  const duration = seconds(16);
   const settings = drawAdmissionSettings(random);
-  const rate = provisioned * pick(random, [0.25, 1.5]);
+  // Adaptive capacity acts only on traffic that is skewed across partitions.
+  const isSkewed = settings.admission === "adaptive" || oneIn(random, 4);
+  const rate = provisioned * pick(random, [0.25, 2.5]);
   const policy = { least: provisioned / 2, most: provisioned * 2 };
   const scaling = settings.admission === "gac" &&
     oneIn(random, 5) && { scaling: { read: policy, write: policy } };
-  const capacity = oneIn(random, 5)
+  const capacity = oneIn(random, 8)
     ? ({ mode: "on-demand", peakRead: provisioned, peakWrite: provisioned } as const)
     : ({ mode: "provisioned", read: provisioned, write: provisioned, ...scaling } as const);
   const restartAt = seconds(wholeFrom(random, 2, 5));
@@ -31,8 +33,11 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
   return {
     system: fleet({
       ...settings,
-      tables: [{ name: "orders", capacity, partitions: wholeFrom(random, 1, 2), sorted: true }],
-      changes: oneIn(random, 2) ? [{ table: "orders", at: ms(200), read: rate, write: rate }] : [],
+      tables: [{ name: "orders", capacity, partitions: isSkewed ? 2 : 1, sorted: true }],
+      changes:
+        oneIn(random, 4) === isSkewed
+          ? [{ table: "orders", at: ms(200), read: rate, write: rate }]
+          : [],
     }),
     topology: {
       zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 0 })),
@@ -43,7 +48,7 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
       drawTenant(random, 0, writes, seconds(pick(random, [0, 0, 2]))),
       drawTenant(random, 1, writes, seconds(wholeFrom(random, 3, 6))),
     ],
-    faults: oneIn(random, 2)
+    faults: !oneIn(random, 4)
       ? ["a", "b", "c"].map((zone) => restart({ machine: `admission-${zone}`, from: restartAt }))
       : [],
     swarm: { intensity: 0.3 },
@@ -53,10 +58,10 @@ export const drawCapacityRun: FuzzGenerator = (random) => {
 };
 
 const drawAdmissionSettings = (random: RandomStream): Partial<Config> => ({
-  admission: pick(random, ["gac", "gac", "static", "adaptive"] as const),
-  partitionReadLimit: provisioned * pick(random, [0.5, 1.25, 5]),
-  partitionWriteLimit: provisioned * pick(random, [1.25, 5]),
-  burstSeconds: pick(random, [0, 0, 30]),
+  admission: pick(random, ["gac", "static", "adaptive"] as const),
+  partitionReadLimit: provisioned * pick(random, [0.5, 2, 2]),
+  partitionWriteLimit: provisioned * pick(random, [1.25, 2, 2]),
+  burstSeconds: pick(random, [0, 0, 0, 30]),
   nodeBuckets: oneIn(random, 2),
   nodeReadCapacity: provisioned,
   nodeWriteCapacity: provisioned * 1.5,
@@ -65,16 +70,16 @@ const drawAdmissionSettings = (random: RandomStream): Partial<Config> => ({
   tokenCredit: 2,
   tokenFallback: pick(random, ["last-share", "refuse"] as const),
   tableUpdate: ms(500),
-  healthReport: seconds(pick(random, [2, 60])),
+  healthReport: seconds(pick(random, [2, 60, 60])),
   nodeDead: seconds(300),
-  consumptionWindow: 1,
+  consumptionWindow: 2,
   adaptiveInterval: seconds(1),
-  adaptiveDecay: pick(random, [0.5, 0.9]),
+  adaptiveDecay: pick(random, [0.8, 0.95]),
   onDemandDoubling: seconds(3),
   onDemandPeakWindow: 1,
   scalingPeriod: seconds(1),
   alarmDelay: ms(200),
-  splitThreshold: 0.5,
+  splitThreshold: pick(random, [0.1, 0.5]),
   splitAfter: seconds(pick(random, [1, 120])),
   splitWatch: ms(500),
   splitAtLeast: ms(500),
@@ -92,11 +97,11 @@ const drawTenant = (
   zones: { a: 1, b: 1 },
   from,
   workload: openLoop({
-    arrivals: poisson({ perSecond: 14 }),
+    arrivals: poisson({ perSecond: 12 }),
     writes,
     reads: { strong: 0.8 },
     keys: hotSpot({
-      share: pick(random, [0.3, 1]),
+      share: pick(random, [0.5, 1, 1, 1]),
       of: [`key-${index}`],
       others: uniformKeys({ keys: 4 }),
     }),

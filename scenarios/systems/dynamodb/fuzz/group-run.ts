@@ -31,6 +31,8 @@ export const drawGroupRun: FuzzGenerator = (random) => {
     }),
     client: drawClientSettings(random),
     faults: [...drawDegradation(random, storage, duration), ...restarts],
+    // A wiped replica waits for all the others, so faults need not pause while it recovers.
+    swarm: { timing: { rebuild: seconds(0) } },
     duration,
   };
 };

@@ -15,7 +15,7 @@ import {
   drawTimeToLive,
   drawTransactions,
 } from "./features.ts";
-import { drawDegradation, drawInterruptions } from "./planned-faults.ts";
+import { drawDegradation, drawGradualPartitions, drawInterruptions } from "./planned-faults.ts";
 import { drawRequests } from "./requests.ts";
 import { drawClientSettings, drawFleetSettings } from "./settings.ts";
 
@@ -72,7 +72,7 @@ export const drawGlobalTableRun: FuzzGenerator = (random) => {
     client: drawClientSettings(random),
     faults: [
       ...(oneIn(random, 2) ? [partition] : []),
-      ...(oneIn(random, 3) ? skew : []),
+      ...(oneIn(random, 2) ? skew : []),
       ...drawInterruptions(
         random,
         ["replicator-orders-us-eu", "replicator-orders-eu-us"],
@@ -90,6 +90,7 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
     { us: ["us-a"], eu: ["eu-a"], ap: ["ap-a"] },
     () => regionDelay,
   );
+  const storage = zones.map(({ name }) => `storage-${name}-1`);
   const partitionKeys = pick(random, [2, 5]);
   const strong = {
     reads: oneIn(random, 5) ? "leader" : "replica",
@@ -100,15 +101,20 @@ export const drawStrongTableRun: FuzzGenerator = (random) => {
     oneIn(random, 4) ? [drawSplits(random, partitionKeys)] : [],
   );
   return {
-    system: fleet({ ...drawFleetSettings(random), ...options, tables: [table] }),
+    system: fleet({
+      ...drawFleetSettings(random),
+      ...options,
+      tables: [table],
+      // The old lease outlasts an election, so quorum reads meet two leaders.
+      leaderLease: ms(400),
+    }),
     topology: { zones: zones.map((zone) => ({ ...zone, clients: 1 })), ...network },
     workload: drawRequests(random, { count: 160, duration, table, partitionKeys, sortKeys: 1 }),
     client: drawClientSettings(random),
-    faults: drawDegradation(
-      random,
-      zones.map(({ name }) => `storage-${name}-1`),
-      duration,
+    faults: [drawDegradation, drawGradualPartitions].flatMap((draw) =>
+      draw(random, storage, duration),
     ),
+    swarm: { intensity: pick(random, [0.3, 1]) },
     duration,
   };
 };

@@ -4,6 +4,7 @@ import { oneIn, pick, shuffled, wholeFrom } from "../../../../properties/generat
 import { clockOffset } from "../../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { duplication } from "../../../../sim/faults/duplication.ts";
+import { oneWayCut } from "../../../../sim/faults/one-way-cut.ts";
 import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../../sim/faults/pause.ts";
 import { reordering } from "../../../../sim/faults/reordering.ts";
@@ -11,6 +12,7 @@ import { restart } from "../../../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
+import { wipe } from "../../../../sim/faults/wipe.ts";
 import type { RandomStream } from "../../../../sim/kernel/random.ts";
 import { type Duration, ms, us } from "../../../../sim/kernel/time.ts";
 
@@ -90,4 +92,41 @@ export function drawCoordinatorLag(
       }),
     ].filter(() => oneIn(random, 3)),
   );
+}
+
+/** One node misses most of the run, including splits and checkpoints, and may return without its disk. */
+export function drawLongAbsence(
+  random: RandomStream,
+  storage: readonly string[],
+  duration: Duration,
+): readonly FaultSpec[] {
+  const outage = {
+    machine: pick(random, storage),
+    from: ms(wholeFrom(random, 1, 300)),
+    until: us(duration * 0.8),
+  };
+  return oneIn(random, 4) ? [pick(random, [crash, wipe])(outage)] : [];
+}
+
+/** Each node in turn stops receiving and then stops sending, so a leader leaves uncommitted records behind. */
+export function drawGradualPartitions(
+  random: RandomStream,
+  storage: readonly string[],
+  duration: Duration,
+): readonly FaultSpec[] {
+  const slot = Math.floor(duration / storage.length);
+  return (oneIn(random, 2) ? storage : []).flatMap((machine, turn) => {
+    const peers = storage.filter((other) => other !== machine);
+    const from = us((turn + 0.3) * slot);
+    const until = us((turn + 1) * slot);
+    return [
+      oneWayCut({ senders: peers, receivers: [machine], from, until }),
+      oneWayCut({
+        senders: [machine],
+        receivers: peers,
+        from: us(from + ms(wholeFrom(random, 20, 90))),
+        until,
+      }),
+    ];
+  });
 }

@@ -71,8 +71,8 @@ function drawMix({ random, table, transactions }: RequestContext): readonly Draw
   if (table?.sorted === true) mix.push(drawQuery);
   if (table?.indexes !== undefined) mix.push(drawIndexQuery);
   if (transactions === true) {
-    mix.push(drawTransactWrite, drawTransactGet);
-    optional.push(drawTransactWrite, drawTransactWrite, drawTransactGet, drawTransactGet);
+    mix.push(drawTransactWrite, drawTransactWrite, drawTransactGet, drawUpdate);
+    optional.push(drawTransactWrite, drawTransactGet);
   }
   return [
     ...mix,

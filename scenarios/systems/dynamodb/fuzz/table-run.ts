@@ -6,7 +6,7 @@ import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
 import { drawNetwork } from "../../../fuzz/draw-network.ts";
 import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
 import { holds } from "../../../scenario.ts";
-import { fleet } from "../../dynamodb.ts";
+import { type FleetOptions, fleet } from "../../dynamodb.ts";
 import {
   combineFeatures,
   drawConsumedStream,
@@ -22,6 +22,7 @@ import {
   drawDegradation,
   drawDeployment,
   drawInterruptions,
+  drawLongAbsence,
 } from "./planned-faults.ts";
 import { drawRequests } from "./requests.ts";
 import { drawClientSettings, drawFleetSettings } from "./settings.ts";
@@ -29,7 +30,7 @@ import { drawClientSettings, drawFleetSettings } from "./settings.ts";
 /** One table on three to five storage nodes, with a random subset of features. */
 export const drawTableRun: FuzzGenerator = (random) => {
   const duration = seconds(pick(random, [1.2, 2]));
-  const spares = pick(random, [0, 1, 2]);
+  const spares = pick(random, [0, 0, 1, 2]);
   const zones = ["a", "b", "c"].map((name, index) => ({
     name,
     machines: index < spares ? 2 : 1,
@@ -90,7 +91,7 @@ export const drawTableRun: FuzzGenerator = (random) => {
     }),
     client: drawClientSettings(random),
     faults: [
-      ...restarts,
+      ...(restarts.length > 0 ? restarts : drawLongAbsence(random, storage, duration)),
       ...drawDegradation(random, storage, duration),
       ...drawInterruptions(random, [...coordinators, ...streams], duration),
       ...drawCoordinatorLag(random, coordinators, storage, duration),
@@ -98,10 +99,19 @@ export const drawTableRun: FuzzGenerator = (random) => {
     // Races between requests need a system that is up for most of the run.
     swarm: { intensity: pick(random, [0.3, 1]) },
     duration,
-    // The published prices assume that a read transaction takes two rounds and a query reads one partition.
-    expect: [
-      collectionsWithinLimit,
-      ...(options.readsInOneRound || options.splitSize ? [] : [unitsAgree]),
-    ].map(holds),
+    expect: [collectionsWithinLimit, ...(hasPublishedPrices(options) ? [unitsAgree] : [])].map(
+      holds,
+    ),
   };
 };
+
+/** AWS publishes no price for a query across partitions or for these variants of transactions. */
+const hasPublishedPrices = (options: Partial<FleetOptions>): boolean =>
+  !(
+    options.splitSize ||
+    options.readsInOneRound ||
+    options.olderTransactionsPass ||
+    options.transactionsWaitTogether ||
+    options.singleWritesPassBefore ||
+    options.singleWritesPassBehind
+  );

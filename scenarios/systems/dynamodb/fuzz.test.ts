@@ -1,0 +1,42 @@
+import test from "ava";
+import { fuzzScenario } from "../../fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../run.ts";
+import { drawDynamodbRun } from "./fuzz.ts";
+
+function run(seed: number, changes: Record<string, string> = {}) {
+  const scenario = fuzzScenario("dynamodb", drawDynamodbRun);
+  return runScenario(scenario, { seed, changes, mode: "fast", record: false }).recording.result;
+}
+
+const seeds = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1);
+
+test("a generated run holds, and fails with an injected bug", (t) => {
+  t.is(run(1).verdict, "holds");
+  t.true(seeds(5).some((seed) => run(seed, { bug: "ack-before-quorum" }).verdict === "broken"));
+});
+
+test("forty generated runs hold [long]", (t) => {
+  t.deepEqual(
+    seeds(40).filter((seed) => run(seed).verdict !== "holds"),
+    [],
+  );
+});
+
+for (const [bug, check] of [
+  ["ballot-forgotten-in-a-crash", "votes-are-valid"],
+  ["lease-forgotten-in-a-crash", "leases-are-granted"],
+  ["read-uncommitted", "reads-match-the-items"],
+  ["follower-applies-wrong-value", "items-match-the-log"],
+  ["last-arrival-wins", "versions-never-regress"],
+  ["stream-shows-uncommitted", "stream-images-match"],
+  ["placeholder-outlives-cancel", "transactions-release-items"],
+  ["writes-slip-before-readers", "writes-follow-readers"],
+] as const) {
+  test(`${check} finds ${bug} [long]`, (t) => {
+    const finds = (seed: number): boolean =>
+      run(seed, { bug }).cases[0]!.properties.some(
+        ({ name, verdict }) => name === check && verdict === "broken",
+      );
+    t.true(seeds(200).some(finds));
+  });
+}

@@ -78,7 +78,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope: majorityScope,
-    exemption: (run) => explainRollback(run) ?? explainNoRecovery(run),
+    exemption: (run) => explainRollback(run) ?? explainNoRecovery(run) ?? explainNoReader(run),
     covers: ["money-moves-once", "no-lost-updates"],
   },
   {
@@ -113,7 +113,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healingScope,
-    exemption: explainNoRecovery,
+    exemption: (run) => explainNoRecovery(run) ?? explainNoReader(run),
   },
 ];
 
@@ -201,4 +201,17 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     }
   }
   return explainLyingDisk(run);
+}
+
+/** Final reads follow the read preference unless they are linearizable. */
+function explainNoReader({ settings, world }: RunConditions): string | undefined {
+  if (settings.strongReads === "linearizable" || settings.readPreference !== "secondary")
+    return undefined;
+  const lacksSecondary = [...setsOf(world)].some(
+    ([name, set]) =>
+      name !== "config" && set.filter(({ state }) => !state.spec.isArbiter).length === 1,
+  );
+  return lacksSecondary
+    ? "read preference secondary cannot be met in a replica set without secondaries"
+    : undefined;
 }

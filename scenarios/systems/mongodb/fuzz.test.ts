@@ -87,3 +87,8 @@ test("MongoDB recovery is required after one wipe, but not after all disks are w
   t.like(findCheck(run(["a"]), "recovers-after-healing"), { verdict: "holds" });
   t.deepEqual(listFailures(run(["a", "b", "c"])), []);
 });
+
+test("a read preference that no member can meet is not a failure to recover", (t) => {
+  const system = mongodb({ ...quick, strongReads: "majority", readPreference: "secondary" });
+  t.deepEqual(listFailures(runExplicit({ system, workload, topology: createTopology(1) })), []);
+});

@@ -82,7 +82,9 @@ export class EvidenceTotals {
       skipped: sortByKey(this.reasons).map(([name, reasons]) => ({
         name,
         runs: [...reasons.values()].reduce((sum, count) => sum + count),
-        reason: sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
+        reason:
+          (reasons.size > 1 ? "most often because " : "") +
+          sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
       })),
     };
   }

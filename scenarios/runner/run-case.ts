@@ -189,12 +189,17 @@ export function runCase(
   );
   watchAgain(assembled, options.seed, film === undefined ? windows : [...windows, film]);
   const turns = turningPoints(statuses.marks, checks.headline?.marks);
+  // Faults may leave the chosen interval without any activity.
+  const animation = film?.film();
   const recording: CaseRecording = {
     result,
     operations: history.history().operations,
     postures: was,
     windows: windows.map(({ recorder }) => recorder.window()),
-    ...(film && { film: withConsumers(film.film(), ofSystem.consumers, assembled) }),
+    ...(animation !== undefined &&
+      animation.roles.length > 0 && {
+        film: withConsumers(animation, ofSystem.consumers, assembled),
+      }),
     loadEnds: phases.loadEnds,
     ...(turns.length === 0 ? {} : { turningPoints: turns }),
     ...(indexes === undefined ? {} : { indexes }),

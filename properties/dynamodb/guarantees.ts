@@ -14,6 +14,7 @@ import { transactionsSerializable } from "../histories/transactions-serializable
 import {
   anyOf,
   blockedFinalReads,
+  drainedGroup,
   expiredRecords,
   latePrepares,
   limitedConsumers,

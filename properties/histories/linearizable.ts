@@ -1,14 +1,13 @@
-import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { isPaged, isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
 import { type SimTime, toSeconds } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { check } from "../linearizability/check.ts";
 import { explain } from "../linearizability/explain.ts";
+import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { type Part, partOf } from "../linearizability/part.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
-import { assumeLoggedOutcomes } from "./logged-outcomes.ts";
 import { singly } from "./singly.ts";
 
 /**
@@ -23,56 +22,77 @@ export const linearizable: HistoryProperty = {
     "Writes and strong reads of a key take effect one after the other, each between its call and its answer.",
   source: "Herlihy and Wing 1990; claim R3",
 
-judge: ({ operations }) => checkHistory(operations),
+  judge: ({ operations }) => checkHistory(operations),
 };
 
 /** Returns an item's writes in the order of the system's final log. */
 type LogReader = (item: string) => readonly LoggedWrite[];
 
 /** The same check. It searches only where the log's own order is not legal. */
-export const linearizableGivenLog = (readLog: LogReader): HistoryProperty => ({ ...linearizable, judge: ({ operations }) => checkHistory(operations, readLog) });
+export const linearizableGivenLog = (readLog: LogReader): HistoryProperty => ({
+  ...linearizable,
+  judge: ({ operations }) => checkHistory(operations, readLog),
+});
 
 function checkHistory(operations: readonly Operation[], readLog?: LogReader): Finding {
-    const parts = partsOf(operations);
-    const checked = parts.reduce((sum, { calls }) => sum + calls.length, 0);
-    if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to judge was asked" };
-    if (!parts.some(({ calls }) => calls.some(observesState))) {
+  const parts = partsOf(operations);
+  const checked = parts.reduce((sum, { calls }) => sum + calls.length, 0);
+  if (checked === 0) return { verdict: "unknown", checked, reason: "nothing to judge was asked" };
+  if (!parts.some(({ calls }) => calls.some(observesState))) {
+    return {
+      verdict: "unknown",
+      checked: 0,
+      reason: "no linearizable read or conditional write completed",
+    };
+  }
+  const firstAttempts = new Map<number, number>();
+  for (const { request, retryOf } of readLog ? operations : [])
+    if (retryOf !== undefined) firstAttempts.set(request, retryOf);
+  const open = parts.filter(
+    (part) =>
+      readLog === undefined || !isLegalInLoggedOrder(part, readLog(part.name), firstAttempts),
+  );
+  const answer = checkWithoutUnloggedWrites(operations) ?? check(open, keyValue);
+  switch (answer.verdict) {
+    case "holds":
+      return {
+        verdict: "holds",
+        checked,
+        reason: `a legal order of ${counted(checked, "operation")} on ${counted(parts.length, "key")} was found`,
+      };
+    case "unknown":
       return {
         verdict: "unknown",
-        checked: 0,
-        reason: "no linearizable read or conditional write completed",
+        checked,
+        reason: `undecided within the budget: ${answer.open.length} of ${counted(parts.length, "key")}`,
       };
-    }
-    const answer = checkWithLoggedOutcomes(operations) ?? check(parts, keyValue);
-    switch (answer.verdict) {
-      case "holds":
-        return {
-          verdict: "holds",
-          checked,
-          reason: `a legal order of ${counted(checked, "operation")} on ${counted(parts.length, "key")} was found`,
-        };
-      case "unknown":
-        return {
-          verdict: "unknown",
-          checked,
-          reason: `undecided within the budget: ${answer.open.length} of ${counted(parts.length, "key")}`,
-        };
-      case "broken":
-        return describe(
-          explain(
-            answer.broken.map((index) => open[index]!),
-            keyValue,
-          ),
-          checked,
-        );
-    }
+    case "broken":
+      return describe(
+        explain(
+          answer.broken.map((index) => open[index]!),
+          keyValue,
+        ),
+        checked,
+      );
+  }
 }
 
-/** A legal order under one assumption about unknown outcomes is a legal order. Undefined: none was found. */
-function checkWithLoggedOutcomes(operations: readonly Operation[]) {
-  const assumed = assumeLoggedOutcomes(singly(operations));
-  const answer = assumed && check(partsOf(assumed), keyValue);
-  return answer?.verdict === "holds" ? answer : undefined;
+/**
+ * Each increment with an unknown outcome doubles the search. Such a write need not have happened, so a
+ * legal order without those that never reached the log is also a legal order of the whole history.
+ * Returns undefined if this shortcut finds no order.
+ */
+function checkWithoutUnloggedWrites(operations: readonly Operation[]) {
+  const single = singly(operations);
+  const isUnlogged = ({ outcome, position }: Operation): boolean =>
+    outcome === "info" && position === undefined;
+  if (
+    !single.some((each) => each.kind === "update" && isUnlogged(each)) ||
+    single.every(({ position }) => position === undefined)
+  )
+    return undefined;
+  const answer = check(partsOf(single.filter((each) => !isUnlogged(each))), keyValue);
+  return answer.verdict === "holds" ? answer : undefined;
 }
 
 /** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */

@@ -1,12 +1,22 @@
 import test from "ava";
+import { cassandraRingChangesKeepData } from "../../../properties/cassandra/invariants/cassandra-ring-changes-keep-data.ts";
+import type { Invariant } from "../../../properties/property.ts";
+import { underTest } from "../../../properties/system-checks.ts";
 import { uniformKeys } from "../../../sim/client/keys.ts";
+import type { Workload } from "../../../sim/client/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import type { ReadLevel } from "../../../sim/systems/cassandra/levels.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import type { Known } from "../../../sim/systems/cassandra/paxos/proposal.ts";
+import { isAnyUnderWay } from "../../../sim/systems/cassandra/paxos/rounds.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
+import type { PaxosCall } from "../../../sim/systems/cassandra/state.ts";
 import {
   between,
   createTopology,
@@ -32,15 +42,16 @@ const batches = createWorkload(
   { transactions: { items: 2, writes: "put" } },
   40,
 );
-const queries = createWorkload(
-  { put: 1, query: 1 },
-  {
-    keys,
-    attributes: [{ name: "color", values: uniformKeys({ keys: 2 }) }],
-    queries: { wants: { kind: "all" }, index: { name: "color", by: "color", reads: "QUORUM" } },
-  },
-  300,
-);
+const createQueries = (reads: ReadLevel): Workload =>
+  createWorkload(
+    { put: 1, query: 1 },
+    {
+      keys,
+      attributes: [{ name: "color", values: uniformKeys({ keys: 2 }) }],
+      queries: { wants: { kind: "all" }, index: { name: "color", by: "color", reads } },
+    },
+    300,
+  );
 const machine = "storage-a-1";
 const restarts = [500, 600, 700, 800].map((at) => crash({ machine, ...between(at, at + 1) }));
 const lossy = packetLoss({ share: 0.2, ...between(0, 2_000) });
@@ -68,26 +79,29 @@ const runs: Readonly<Record<string, Parameters<typeof runExplicit>[0]>> = {
     faults: [slowDisk({ machine, factor: 300, ...between(0, 1_000) }), ...restarts],
   },
   "an index query is complete while nodes disagree about the ring": {
-    system: cassandra({
-      ...joining,
-      copies: 1,
-      tokens: 8,
-      gossipEvery: ms(200),
-      ringDelay: ms(800),
-    }),
+    system: cassandra({ ...joining, copies: 2, tokens: 8, writes: "ALL" }),
     topology,
-    workload: queries,
+    workload: createQueries("ONE"),
+    faults: [slowDisk({ machine, factor: 2_000, ...between(780, 1_200) })],
   },
   "a duplicated search response is not taken for the comparison": {
     system: cassandra({ ...quick, hints: false, readRepair: "NONE" }),
-    workload: queries,
+    workload: createQueries("QUORUM"),
     faults: [lossy, duplication({ share: 0.8, ...between(0, 2_000) })],
   },
   "batches end and are replayed despite lost messages and quick restarts": {
-    system: cassandra(quick),
+    system: cassandra({ ...quick, writes: "ALL" }),
     workload: batches,
-    faults: [lossy, ...restarts],
+    faults: [lossy, ...restarts, slowDisk({ machine, factor: 100, ...between(0, 2_000) })],
     settle: seconds(12),
+  },
+  "a write times out if only a pending replica that is down could complete it": {
+    system: cassandra({ ...joining, writes: "ALL" }),
+    topology,
+    workload,
+    client: { retries: false },
+    duration: seconds(3),
+    faults: [crash({ machine: "storage-c-2", ...between(700, 3_000) })],
   },
 };
 
@@ -96,3 +110,35 @@ for (const [title, run] of Object.entries(runs)) {
     t.deepEqual(listFailures(runExplicit(run)), []);
   });
 }
+
+test("gossip through a node with a slow disk never takes a ring change back", (t) => {
+  const joined = new Set<Address>();
+  const staysJoined: Invariant = {
+    ...cassandraRingChangesKeepData,
+    watch: () => ({
+      checked: 1,
+      after(step) {
+        const { address, state } = step.by(node)!.who;
+        if (state.ring.includes("storage-c-2")) return void joined.add(address);
+        return joined.has(address) ? `${address} forgot the new node` : undefined;
+      },
+    }),
+  };
+  const result = runExplicit({
+    system: underTest(cassandra(joining), { invariants: [staysJoined] }),
+    topology,
+    workload,
+    faults: [slowDisk({ machine, factor: 2_000, ...between(700, 2_000) })],
+  });
+  t.deepEqual(listFailures(result), []);
+  t.is(joined.size, 4);
+});
+
+test("in Paxos v2, an empty proposal that only a minority accepted settles nothing", (t) => {
+  const unaware: Known = { before: 10, accepted: undefined, committed: undefined, row: undefined };
+  const aware: Known = { ...unaware, accepted: { ballot: 20, row: undefined } };
+  const mustPropose = (...promises: readonly Known[]): boolean =>
+    isAnyUnderWay({ promises } as PaxosCall);
+  t.true(mustPropose(aware, unaware));
+  t.false(mustPropose(aware, aware));
+});

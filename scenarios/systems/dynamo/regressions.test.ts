@@ -1,9 +1,10 @@
 import test from "ava";
+import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { pause } from "../../../sim/faults/pause.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
-import { ms } from "../../../sim/kernel/time.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Config } from "../../../sim/systems/dynamo/settings.ts";
 import {
   between,
@@ -55,4 +56,16 @@ test("writes are checked again after W disks were wiped", (t) => {
     faults,
   });
   t.like(findCheck(buggy, "dynamo-keeps-acknowledged"), { verdict: "broken" });
+});
+
+test("a coordinator whose writes lose by timestamp still stores their numbers", (t) => {
+  const result = runExplicit({
+    system: dynamo({ reconciliation: "last-writer-wins" }),
+    workload: createWorkload({ put: 1 }),
+    faults: [clockOffset({ machine: "storage-a-1", by: seconds(5), ...between(0, 2_000) })],
+  });
+  t.like(findCheck(result, "dynamo-names-versions-once"), {
+    verdict: "holds",
+    checked: result.measures.acknowledged!.value,
+  });
 });

@@ -28,6 +28,8 @@ export function nextName(
 function note(state: NodeState, key: string, version: Pick<Version, "node" | "count">): void {
   const { node, count } = version;
   state.made ??= new Map();
+  // A late hint or repair can put an older version after a newer one on disk.
+  if (state.made.get(key)?.some((each) => each.node === node && each.count > count)) return;
   const others = (state.made.get(key) ?? []).filter((each) => each.node !== node);
   state.made.set(key, [...others, { node, count }]);
 }

@@ -16,7 +16,7 @@ import {
 import type { DynamoEffects } from "./messages.ts";
 import { nextName } from "./naming.ts";
 import { buggy, type Coordinated, type NodeState, type Target } from "./state.ts";
-import { heldOf, keep } from "./storage.ts";
+import { heldOf } from "./storage.ts";
 import { contextOf, contextText, type Version } from "./versions.ts";
 
 export interface WriteAsked {
@@ -50,7 +50,11 @@ export function coordinateWrite(
   const own = targets.find(({ node }) => node === self);
   if (own?.standsFor !== undefined) effects.mark("hint-kept");
   const tell = { to: self, message: { kind: "stored", call } } as const;
-  keep(state, key, [version], effects, own?.standsFor, tell);
+  // Flushed even if it has already lost to a later timestamp: a restart must not reuse its number.
+  effects.persist(
+    { kind: "keep", key, versions: [version], standsFor: own?.standsFor, tell },
+    version.bytes,
+  );
 }
 
 /** The clock that the client gives back: its new version descends from what that one covers. */

@@ -60,11 +60,12 @@ export const isMet = ({ request, row }: PaxosCall, at: LocalTime): boolean =>
 
 /** Whether a replica has promised something to a write of which nothing more was seen. */
 export const isAnyUnderWay = ({ promises }: PaxosCall): boolean => {
+  // An empty proposal rules out earlier writes only if a majority has accepted it.
+  const accepted = promises[0]?.accepted?.ballot ?? noBallot;
+  const isChosen = promises.every((each) => each.accepted?.ballot === accepted);
   const settled = Math.max(
-    ...promises.flatMap(({ accepted, committed }) => [
-      accepted?.ballot ?? noBallot,
-      committed?.ballot ?? noBallot,
-    ]),
+    isChosen ? accepted : noBallot,
+    ...promises.map(({ committed }) => committed?.ballot ?? noBallot),
   );
   return promises.some(({ before }) => before > settled);
 };

@@ -213,3 +213,9 @@ export const explainPendingReplay = (run: RunConditions): string | undefined =>
   run.settle < computeReplayTime(getConfig(run)) + boundClockSkew(run.faults)
     ? "the run ends before the batch log must have been replayed"
     : explainDiskBacklog(run);
+
+/** Timeouts use the wall clock here, so a clock that steps back postpones them. */
+export const explainPendingTimeouts = (run: RunConditions): string | undefined =>
+  boundClockSkew(run.faults) > run.settle
+    ? "a clock step may postpone timeouts beyond the end of the run"
+    : explainDiskBacklog(run);

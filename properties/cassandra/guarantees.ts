@@ -1,7 +1,6 @@
 /** Cassandra's guarantees for a whole run. The invariants check each request at its own consistency level. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { Guarantee, RunConditions } from "../guarantee.ts";
 import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../histories/linearizable.ts";
@@ -10,6 +9,7 @@ import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import {
   explainDivergence,
   explainPendingReplay,
+  explainPendingTimeouts,
   explainPlainWrites,
   explainResurrection,
   explainStaleReads,
@@ -126,7 +126,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: cassandraNodesRecover,
     scope: "All levels, under all faults.",
-    exemption: explainDiskBacklog,
+    exemption: explainPendingTimeouts,
   },
   {
     kind: "recovery",

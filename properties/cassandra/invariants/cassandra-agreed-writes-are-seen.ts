@@ -59,6 +59,7 @@ class AgreementWatcher implements Watcher {
   private readonly world: World;
   private ring = "";
   private readonly reads = new RecentMap<RequestId, PaxosCall>(1 << 12);
+  private readonly ownProposals = new WeakMap<PaxosCall, Round>();
   private unsafeChanges = 0;
 
   constructor(world: World) {
@@ -91,9 +92,9 @@ class AgreementWatcher implements Watcher {
           : effect.kind === "persist"
             ? effect.record
             : undefined;
-      if (item?.kind === "prepare") this.begin(state, item.call);
+      if (item?.kind === "prepare") error ??= this.begin(state, item.call);
       else if (item?.kind === "promised" && item.tell.to === state.self)
-        this.begin(state, item.tell.call);
+        error ??= this.begin(state, item.tell.call);
       else if ((item?.kind === "write" || item?.kind === "row") && item.ballot !== undefined) {
         error ??= this.commit(state, item, item.ballot);
       }
@@ -105,9 +106,9 @@ class AgreementWatcher implements Watcher {
   private begin(
     { paxos, ring, nextRing, setup: { config, cluster } }: NodeState,
     call: number,
-  ): void {
+  ): string | undefined {
     const begun = paxos.get(call);
-    if (begun === undefined) return;
+    if (begun === undefined) return undefined;
     const { key, ballot, serial, request } = begun;
     if (request.kind === "get") this.reads.set(request.request, begun);
     const known = this.keys.get(key) ?? {
@@ -123,6 +124,13 @@ class AgreementWatcher implements Watcher {
     const name = `${ballot} ${key}`;
     const acceptors = this.rounds.get(name)?.acceptors ?? new Set<Address>();
     this.rounds.set(name, { ring, nextRing, voters, acceptors, isCommitted: false });
+    if (begun.stage === "prepare" && ballot <= begun.highest)
+      return `r${request.request} retried with ballot ${ballot}, although it had seen ballot ${begun.highest}`;
+    const [acceptor] = this.ownProposals.get(begun)?.acceptors ?? [];
+    return (
+      acceptor &&
+      `r${request.request} started over after ${acceptor} had accepted its write of ${key}, which may still be committed`
+    );
   }
 
   private commit(state: NodeState, { key, row }: KeyedRow, ballot: number): string | undefined {
@@ -156,10 +164,8 @@ class AgreementWatcher implements Watcher {
     return known.agreed && this.compare(state, key, known.agreed, read);
   }
 
-  private propose(
-    state: NodeState,
-    { key, ballot, row, proposal, isOthers, promises }: PaxosCall,
-  ): string | undefined {
+  private propose(state: NodeState, paxos: PaxosCall): string | undefined {
+    const { key, ballot, row, proposal, isOthers, promises } = paxos;
     const round = this.rounds.get(`${ballot} ${key}`);
     if (round === undefined) return undefined;
     const known = this.excuseIfStale(key, round);
@@ -168,6 +174,7 @@ class AgreementWatcher implements Watcher {
       ? this.rounds.get(`${repeated} ${key}`)?.origin
       : proposal && { ballot, timestamp: latestStamp(proposal) };
     if (proposal === undefined || row === undefined || isOthers) return undefined;
+    this.ownProposals.set(paxos, round);
     const decided = { ballot, timestamp: latestStamp(row) };
     if (ballot > (known.decided?.ballot ?? 0)) known.decided = decided;
     return known.agreed && this.compare(state, key, known.agreed, decided);

@@ -1,9 +1,14 @@
+import type { RequestId } from "../../../sim/client/operation.ts";
+import { counted } from "../../../sim/parts/counted.ts";
+import { RecentMap } from "../../../sim/parts/recent-map.ts";
 import type { CassandraMessage, CassandraRecord } from "../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Share } from "../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../sim/systems/cassandra/state.ts";
 import type { Invariant, Move } from "../../property.ts";
+import { latestStamp } from "../rules/later-write.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
+import { satisfiesLevel } from "../tracking/read-rules.ts";
 
 /** A client's retry counts as another increment. Counters that were deleted, overwritten or decremented have no such bounds. */
 export const cassandraCountersAreBounded: Invariant = {
@@ -20,6 +25,7 @@ export const cassandraCountersAreBounded: Invariant = {
     const requested = new Map<string, number>();
     const unbounded = new Set<string>();
     const clocks = new Map<string, number>();
+    const timestamps = new RecentMap<RequestId, number>(1 << 14);
     let checked = 0;
     return {
       get checked() {
@@ -28,7 +34,8 @@ export const cassandraCountersAreBounded: Invariant = {
       after(step) {
         const move = tracker.observe(step);
         const { who } = move;
-        const reused = requested.size === 0 ? undefined : checkShareClocks(move, clocks);
+        const reused =
+          requested.size === 0 ? undefined : checkShareClocks(move, clocks, timestamps);
         if (reused !== undefined) return reused;
         if (tracker.begun?.request.kind === "update") {
           const { key } = tracker.begun;
@@ -39,8 +46,16 @@ export const cassandraCountersAreBounded: Invariant = {
         for (const { tracked, response } of tracker.completed) {
           const { request, key, confirmations } = tracked;
           const max = requested.get(key);
-          if (request.kind !== "get" || max === undefined) continue;
+          if (max === undefined) continue;
           if (unbounded.has(key) || tracker.getLog(key).mutations.length > 0) continue;
+          const timestamp = timestamps.get(request.request);
+          const holders =
+            timestamp === undefined ? undefined : tracker.getLog(key).listHolders(timestamp);
+          // LOCAL levels refer to the leader's data center, which is the coordinator's.
+          if (holders !== undefined && !satisfiesLevel(holders, tracked.level, who.state)) {
+            return `${who.address} acknowledged an increment of ${key} at ${tracked.level} with copies on ${counted(holders.length, "disk")}`;
+          }
+          if (request.kind !== "get") continue;
           checked += 1;
           const min = confirmations
             .filter((each) => tracker.mustSee(tracked, each, who.state))
@@ -59,6 +74,7 @@ export const cassandraCountersAreBounded: Invariant = {
 function checkShareClocks(
   { event, effects, who }: Move<NodeState, CassandraMessage, CassandraRecord>,
   clocks: Map<string, number>,
+  timestamps: RecentMap<RequestId, number>,
 ): string | undefined {
   if (event?.kind !== "message" || event.message.kind !== "count") return undefined;
   for (const effect of effects) {
@@ -69,6 +85,7 @@ function checkShareClocks(
           ? effect.record
           : undefined;
     if (write?.kind !== "write" && write?.kind !== "row") continue;
+    timestamps.set(event.message.increment, latestStamp(write.row));
     const raised = Object.entries<Share>(write.row.cells[0]?.shares ?? {}).filter(
       ([id, { clock }]) => clock > (clocks.get(`${write.key} ${id}`) ?? 0),
     );

@@ -9,7 +9,7 @@ import {
   type TrackedRequest,
 } from "../tracking/cluster-tracker.ts";
 import type { Mutation } from "../tracking/key-log.ts";
-import { checkResult, findRequired } from "../tracking/read-rules.ts";
+import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rules.ts";
 
 export const cassandraQueriesSeeAcknowledged: Invariant = {
   kind: "invariant",
@@ -53,7 +53,8 @@ export const cassandraQueriesSeeAcknowledged: Invariant = {
             page,
             candidates: index.get(term) ?? new Set<string>(),
           };
-          const error = checkReturnedRows(result) ?? checkOmittedRows(result);
+          const error =
+            checkReturnedRows(result) ?? checkOmittedRows(result) ?? checkRepair(result);
           if (error !== undefined) return `query r${query.request} for ${term}: ${error}`;
         }
         return undefined;
@@ -135,6 +136,27 @@ function checkOmittedRows({
     if (query.startAfter !== undefined && !isAfter(key, query.startAfter)) continue;
     if (page.last !== undefined && isAfter(key, page.last)) continue;
     return `${who.address} omitted ${key}, although a matching write was ${required.by} before the query began`;
+  }
+  return undefined;
+}
+
+function checkRepair({
+  tracker,
+  tracked,
+  who: { state },
+  query,
+  page,
+}: QueryResult): string | undefined {
+  if (state.setup.config.readRepair === "NONE" || tracked.quorum.total === 1) return undefined;
+  for (const { of, value } of page.items) {
+    const log = tracker.getLog(tablePrefix(query) + of!.key);
+    const repaired = log.mutations.findLast(
+      (each) =>
+        each.value === value &&
+        satisfiesLevel(log.listHolders(each.timestamp), tracked.level, state),
+    );
+    if (repaired === undefined && !log.isCounter)
+      return `${state.self} returned ${of!.key} before read repair had finished`;
   }
   return undefined;
 }

@@ -5,6 +5,7 @@ import { nameOf } from "../../../sim/systems/dynamo/versions.ts";
 import { nowOnDisk } from "../../now-on-disk.ts";
 import type { Invariant, Step } from "../../property.ts";
 import { readAcknowledged } from "../acknowledged.ts";
+import { begunIn } from "../begun.ts";
 import { listHeld } from "../copies.ts";
 import { accountsFor } from "../rules/replaces.ts";
 
@@ -40,7 +41,7 @@ export const dynamoWritesReachWDisks: Invariant = {
             return `${key} was acknowledged as written with version ${name} on ${counted(size, "disk")}, expected ${writes}`;
           }
         }
-        return undefined;
+        return checkStandIns(step);
       },
     };
   },
@@ -60,4 +61,18 @@ function nowHeld(step: Step): readonly string[] {
   return event.message.versions
     .filter((each) => accountsFor(held, each, state.setup.config))
     .map(nameOf);
+}
+
+/** Two hints for the same machine would merge into one copy when they are handed off. */
+function checkStandIns(step: Step): string | undefined {
+  const { state } = step.by(node)!.who;
+  const write =
+    state.failed.size === 0 ? undefined : begunIn(step) && state.coordinated.get(state.calls);
+  if (write === undefined) return undefined;
+  // A coordinator that is not a replica keeps an extra copy.
+  const homes = write.asked
+    .filter((target) => target.node !== state.self)
+    .map((target) => target.standsFor ?? target.node);
+  const repeated = homes.find((home, index) => homes.indexOf(home) !== index);
+  return repeated && `${state.self} addressed two copies of ${write.key} to ${repeated}`;
 }

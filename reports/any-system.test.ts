@@ -43,5 +43,7 @@ for (const [machine, system] of [
     t.regex(text, /writes acknowledged, none lost/);
     const foreign =
       /.{0,60}\b(elect|leader|led\b|ballot|lease|replicas?\b|(capacity|read|write) unit).{0,60}/gi;
-    t.deepEqual(text.match(foreign), null);
+    // Dynamo does have replicas, and its checks name them.
+    const rest = system.name === "dynamo" ? text.replaceAll(/\breplicas?\b/g, "") : text;
+    t.deepEqual(rest.match(foreign), null);
   });

@@ -216,7 +216,9 @@ export class ClusterTracker {
       read: state.reads.get(state.calls),
       mutations: this.created,
     };
-    this.pending.get(who.address)!.set(request.request, this.begun);
+    // If a request is executed twice, the first response may belong to the earlier timestamp.
+    const pending = this.pending.get(who.address)!;
+    if (!pending.has(request.request)) pending.set(request.request, this.begun);
   }
 
   private create(mutations: readonly Mutation[]): void {

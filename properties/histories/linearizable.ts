@@ -8,6 +8,7 @@ import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logge
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { type Part, partOf } from "../linearizability/part.ts";
 import type { Finding, HistoryProperty } from "../property.ts";
+import { assumeLoggedOutcomes } from "./logged-outcomes.ts";
 import { singly } from "./singly.ts";
 
 /**
@@ -52,7 +53,7 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
     (part) =>
       readLog === undefined || !isLegalInLoggedOrder(part, readLog(part.name), firstAttempts),
   );
-  const answer = checkWithoutUnloggedWrites(operations) ?? check(open, keyValue);
+  const answer = checkWithLoggedOutcomes(operations) ?? check(open, keyValue);
   switch (answer.verdict) {
     case "holds":
       return {
@@ -77,22 +78,11 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
   }
 }
 
-/**
- * Each increment with an unknown outcome doubles the search. Such a write need not have happened, so a
- * legal order without those that never reached the log is also a legal order of the whole history.
- * Returns undefined if this shortcut finds no order.
- */
-function checkWithoutUnloggedWrites(operations: readonly Operation[]) {
-  const single = singly(operations);
-  const isUnlogged = ({ outcome, position }: Operation): boolean =>
-    outcome === "info" && position === undefined;
-  if (
-    !single.some((each) => each.kind === "update" && isUnlogged(each)) ||
-    single.every(({ position }) => position === undefined)
-  )
-    return undefined;
-  const answer = check(partsOf(single.filter((each) => !isUnlogged(each))), keyValue);
-  return answer.verdict === "holds" ? answer : undefined;
+/** A legal order under one assumption about unknown outcomes is a legal order. Undefined: none was found. */
+function checkWithLoggedOutcomes(operations: readonly Operation[]) {
+  const assumed = assumeLoggedOutcomes(singly(operations));
+  const answer = assumed && check(partsOf(assumed), keyValue);
+  return answer?.verdict === "holds" ? answer : undefined;
 }
 
 /** Blind writes are legal in any order, so a history needs at least one operation that saw the item. */

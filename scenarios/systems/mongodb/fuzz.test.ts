@@ -2,6 +2,7 @@ import test from "ava";
 import { uniformKeys } from "../../../sim/client/keys.ts";
 import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { crash } from "../../../sim/faults/crash.ts";
+import { cut } from "../../../sim/faults/cut.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import {
@@ -91,4 +92,18 @@ test("MongoDB recovery is required after one wipe, but not after all disks are w
 test("a read preference that no member can meet is not a failure to recover", (t) => {
   const system = mongodb({ ...quick, strongReads: "majority", readPreference: "secondary" });
   t.deepEqual(listFailures(runExplicit({ system, workload, topology: createTopology(1) })), []);
+});
+
+test("a member resyncs if the others have lost entries before its commit point", (t) => {
+  const result = runExplicit({
+    system: mongodb({ ...quick, majorityJournaled: false, journalEvery: ms(500) }),
+    workload,
+    faults: [
+      cut({ groups: [["a"], ["b", "c"]], ...between(900, 1_900) }),
+      crash({ machine: "storage-b-1", ...between(900, 950) }),
+      crash({ machine: "storage-c-1", ...between(900, 950) }),
+    ],
+  });
+  t.deepEqual(listFailures(result), []);
+  t.like(findCheck(result, "mongodb-members-converge"), { verdict: "holds" });
 });

@@ -22,7 +22,9 @@ export function onCannotTail(
   // Whoever is behind is not followed; the next heartbeats show somebody else.
   if (why === "behind" || last < state.last) return;
   const common = why === "diverged" ? commonPoint(state, terms, last) : undefined;
-  if (common === undefined) return beginInitialSync(state, effects);
+  // Versions before the commit point are gone, so a rollback cannot pass it. The others can lack committed entries
+  // after a crash with majorityJournaled off.
+  if (common === undefined || common < state.committed) return beginInitialSync(state, effects);
   const isTooFar = buggy(state, "rolls-back-too-far") && common > 0;
   rollBack(state, isTooFar ? entryBefore(state, common) : common, effects);
 }

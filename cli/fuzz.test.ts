@@ -115,3 +115,16 @@ test("a response that is sent before the flush is found", async (t) => {
   const { type } = project(t, starter.replace("if (isWrite) effects.persist(", early));
   t.is((await type(...fuzzStore, "--seeds", "1..100", "--no-shrink")).code, 1);
 });
+
+test("the header of a generated run shows the settings of its own seed", async (t) => {
+  const { type } = desk(t);
+  const readSettings = async (...flags: readonly string[]) => {
+    const { out } = await type("run", "fuzz:mongodb", "--max-events", "10", ...flags);
+    return out.split("\n\n")[0]!.match(/\S+=\S+/g);
+  };
+  t.notDeepEqual(
+    await readSettings("--seed", "1", "--no-report"),
+    await readSettings("--seed", "2", "--no-report"),
+  );
+  t.deepEqual(await readSettings("--seeds", "1..2", "--set", "chaining=off"), ["chaining=off"]);
+});

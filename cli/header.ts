@@ -1,4 +1,5 @@
 import { countOf } from "../properties/number-text.ts";
+import { resolveScenario } from "../scenarios/scenario.ts";
 import type { SettingShown } from "../sim/parts/setting.ts";
 import { askedTable } from "./load/asked-table.ts";
 import { loadWords } from "./load/load-flags.ts";
@@ -14,12 +15,14 @@ type Line = readonly [name: string, value: string];
 export function header(request: RunRequest, paint: Paint, width: number): string {
   const { scenario, asked, seedFrom, seeds, flags } = request;
   const seed = seedFrom === "given" ? `${asked.seed}` : `${asked.seed} (${seedFrom})`;
-  const inForce = settingsInForce(scenario, asked.changes);
+  const differsBySeed = scenario.generate !== undefined && seeds !== undefined;
+  const inForce = settingsInForce(resolveScenario(scenario, asked), asked.changes);
   const settings = inForce.map((each) => ({
     ...each,
-    settings: each.settings.filter(({ isDefault, unused }) =>
-      flags.verbose ? unused === undefined || !isDefault : !isDefault,
-    ),
+    settings: each.settings.filter(({ name, isDefault, unused }) => {
+      if (differsBySeed) return name in asked.changes;
+      return flags.verbose ? unused === undefined || !isDefault : !isDefault;
+    }),
   }));
   const lines: readonly Line[] = [
     ["scenario", scenario.name],

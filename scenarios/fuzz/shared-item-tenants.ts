@@ -80,7 +80,9 @@ export function drawSharedItemTenants(
         items: wholeFrom(random, 2, 3),
         writes: (index > 0 && transfers) || pick(random, writes),
         think: [ms(0), ms(pick(random, [2, 10, 30]))],
-        ...(isInteractive && drawIsolation!()), ...(isInteractive && oneIn(random, 3) && { rereads: true }),
+        ...(isInteractive && drawIsolation!()),
+        ...(isInteractive && oneIn(random, 3) && { rereads: true }),
+        ...(isInteractive && oneIn(random, 2) && { randomSteps: true }),
       },
       ...drawLevels(),
     });

@@ -20,8 +20,13 @@ export interface TransactionChoice {
   readonly isolation?: Consistency;
   /** Whether such a transaction locks what it reads, as SELECT ... FOR UPDATE does. Default: no. */
   readonly locks?: true;
-/** Whether such a transaction reads its items again after its writes. Default: no. */
-readonly rereads?: true;
+  /** Whether such a transaction reads its items again after its writes. Default: no. */
+  readonly rereads?: true;
+  /**
+   * With "update" or "upsert": each such transaction draws which of its items it writes, possibly none, and
+   * interleaves those writes with its reads. Default: no.
+   */
+  readonly randomSteps?: true;
   /**
    * Errors of a write that such a transaction takes no notice of: it goes on, and commits what it has. Default:
    * none.

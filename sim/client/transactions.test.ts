@@ -132,3 +132,22 @@ test("an upsert reads all of its items, locked if asked to, and inserts those th
     { kind: "put", adds: 1, inserts: true },
   ]);
 });
+
+test("random steps give every order of reads and writes in which a write follows its read", (t) => {
+  const choice = { items: 2, writes: "upsert", randomSteps: true } as const;
+  const shapes = calls(workload({ transaction: 1 }, choice), 300).map((call) => {
+    const { steps } = call as unknown as InteractiveCall;
+    return steps
+      .map(({ kind, item }) => `${kind} ${item === steps[0]!.item ? "x" : "y"}`)
+      .join(", ");
+  });
+  t.deepEqual([...new Set(shapes)].sort(), [
+    "get x, get y",
+    "get x, get y, put x",
+    "get x, get y, put x, put y",
+    "get x, get y, put y",
+    "get x, get y, put y, put x",
+    "get x, put x, get y",
+    "get x, put x, get y, put y",
+  ]);
+});

@@ -3,7 +3,7 @@
 import { assertNever } from "../kernel/assert.ts";
 import { type LocalTime, seconds } from "../kernel/time.ts";
 import { attributeBytes, drawAttributes } from "./attributes.ts";
-import type { Call, InteractiveCall, TransactCall } from "./call.ts";
+import type { Call, InteractiveCall, InteractiveStep, TransactCall } from "./call.ts";
 import { chooseItem } from "./choose-item.ts";
 import { type ItemKey, itemKeyOf, itemName } from "./item-key.ts";
 import { drawBelow, type KeyState, knownKeys } from "./keys.ts";
@@ -39,6 +39,8 @@ export function nextTransaction(
   if (moves !== undefined) return nextMove(workload, moves, keys, kind, u32, at);
   if (kind === "transaction") {
     const wanted = workload.transactions?.writes;
+    if (workload.transactions?.randomSteps && addsTo(wanted))
+      return drawRandomSteps(workload, itemsOf(workload, keys, u32, at), u32);
     if (wanted === "update") return readAllWriteOne(workload, itemsOf(workload, keys, u32, at));
     if (wanted === "upsert") return upsertAll(workload, itemsOf(workload, keys, u32, at));
   }
@@ -214,9 +216,32 @@ function upsertAll(
   ]);
 }
 
+/** Reads every item, and increments about a third of them at a random point after their read. */
+function drawRandomSteps(
+  { valueBytes: bytes, transactions }: Transacting,
+  items: readonly ItemKey[],
+  u32: () => number,
+): InteractiveCall {
+  const put = {
+    kind: "put",
+    adds: 1,
+    bytes,
+    ...(transactions?.writes === "upsert" && { inserts: true as const }),
+  } as const;
+  const steps: InteractiveStep[] = [];
+  for (const item of items.toReversed()) {
+    if (drawBelow(3, u32) === 0)
+      steps.splice(drawBelow(steps.length + 1, u32), 0, { ...put, item });
+    steps.unshift({ kind: "get", item });
+  }
+  return interactive(transactions, steps);
+}
+
 function interactive(
-  { isolation, think, locks, goesOnAfter, rereads }: TransactionChoice = single, body: InteractiveCall["steps"], ): InteractiveCall {
-const steps = rereads ? [...body, ...body.filter(({ kind }) => kind === "get")] : body;
+  { isolation, think, locks, goesOnAfter, rereads }: TransactionChoice = single,
+  body: InteractiveCall["steps"],
+): InteractiveCall {
+  const steps = rereads ? [...body, ...body.filter(({ kind }) => kind === "get")] : body;
   return {
     kind: "transaction",
     key: "",

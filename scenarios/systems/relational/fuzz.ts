@@ -11,8 +11,12 @@ import { drawElectionChurn } from "../../fuzz/election-churn.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
 import { drawSharedItemTenants, indexedAttribute } from "../../fuzz/shared-item-tenants.ts";
 import { relational } from "../relational.ts";
+import { drawContentionRun } from "./contention.ts";
 
-export const drawRelationalRun: FuzzGenerator = (random) => {
+export const drawRelationalRun: FuzzGenerator = (random) =>
+  oneIn(random, 8) ? drawContentionRun(random) : drawFailoverRun(random);
+
+const drawFailoverRun: FuzzGenerator = (random) => {
   const zones = ["a", "b", "c", "d", "e"].slice(0, pick(random, [1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5]));
   const lockMs = pick(random, [150, 200, 300]);
   const lengthMs = pick(random, [1_500, 2_500, 4_000]);

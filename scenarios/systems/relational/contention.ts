@@ -1,0 +1,49 @@
+import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
+import { poisson } from "../../../sim/client/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/keys.ts";
+import { openLoop } from "../../../sim/client/workload.ts";
+import { ms } from "../../../sim/kernel/time.ts";
+import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
+import { drawNetwork } from "../../fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import { relational } from "../relational.ts";
+
+/**
+ * Draws many overlapping transactions on one server that stays up. Some anomalies need three or more concurrent
+ * transactions that all commit, which is rare between failovers.
+ */
+export const drawContentionRun: FuzzGenerator = (random) => {
+  const engine = pick(random, engines);
+  const isolation = oneIn(random, 4) ? pick(random, Object.keys(levels[engine])) : "serializable";
+  return {
+    system: relational({
+      engine,
+      synchronousStandbys: 0,
+      lockLasts: ms(600),
+      renewEvery: ms(200),
+      checkEvery: ms(250),
+      deadlockTimeout: ms(5),
+      lockTimeout: ms(100),
+      idleTimeout: ms(200),
+    }),
+    topology: { zones: [{ name: "a", machines: 1, clients: 2 }], ...drawNetwork(random) },
+    workload: openLoop({
+      arrivals: poisson({ perSecond: 200 }),
+      mix: { transaction: 6, update: wholeFrom(random, 1, 4), delete: random.below(2) },
+      keys: uniformKeys({ keys: wholeFrom(random, 2, 5) }),
+      valueBytes: 20,
+      transactions: {
+        items: wholeFrom(random, 2, 4),
+        writes: "upsert",
+        randomSteps: true,
+        isolation,
+        think: [ms(0), ms(pick(random, [2, 5, 10]))],
+        ...(oneIn(random, 6) && { locks: true }),
+      },
+    }),
+    client: { timeout: ms(400), attempts: 2 },
+    duration: ms(2_000),
+    finalReads: ms(600),
+    swarm: { kinds: ["slow-disk", "reordering", "duplication"] },
+  };
+};

@@ -1,6 +1,7 @@
 import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
 import { pick } from "../../../properties/generators/draw.ts";
+import { randomFaultKinds } from "../../../properties/generators/fault-parameters.ts";
 import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
@@ -30,5 +31,12 @@ const checks: SystemChecks = {
 
 export const drawDynamodbRun: FuzzGenerator = (random) => {
   const run = pick(random, generators)(random);
-  return { ...run, system: underTest(run.system, checks, dynamodbDriver) };
+  // Slowdowns multiply. On disks that are already slow, one flush could outlast the whole recovery time.
+  const hasSlowDisks = run.faults?.some(({ kind }) => kind === "slow-disk");
+  const kinds = randomFaultKinds.filter((kind) => kind !== "slow-disk" || !hasSlowDisks);
+  return {
+    ...run,
+    swarm: { ...run.swarm, kinds },
+    system: underTest(run.system, checks, dynamodbDriver),
+  };
 };

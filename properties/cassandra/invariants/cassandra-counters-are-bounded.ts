@@ -10,7 +10,7 @@ import { latestStamp } from "../rules/later-write.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
 
-/** A client's retry counts as another increment. Counters that were deleted, overwritten or decremented have no such bounds. */
+/** A client's retry counts as another increment. Counters that were deleted or overwritten have no such bounds. */
 export const cassandraCountersAreBounded: Invariant = {
   kind: "invariant",
   name: "cassandra-counters-are-bounded",
@@ -22,7 +22,8 @@ export const cassandraCountersAreBounded: Invariant = {
 
   watch(world) {
     const tracker = getTracker(world);
-    const requested = new Map<string, number>();
+    /** Each counter's value if only the requested decrements, or only the increments, took effect. */
+    const requested = new Map<string, { readonly min: number; readonly max: number }>();
     const unbounded = new Set<string>();
     const clocks = new Map<string, number>();
     const timestamps = new RecentMap<RequestId, number>(1 << 14);
@@ -40,13 +41,14 @@ export const cassandraCountersAreBounded: Invariant = {
         if (tracker.begun?.request.kind === "update") {
           const { key } = tracker.begun;
           const { add } = tracker.begun.request;
-          requested.set(key, (requested.get(key) ?? 0) + add);
-          if (add < 0 || !Number.isInteger(add)) unbounded.add(key);
+          const { min, max } = requested.get(key) ?? { min: 0, max: 0 };
+          requested.set(key, { min: min + Math.min(0, add), max: max + Math.max(0, add) });
+          if (!Number.isInteger(add)) unbounded.add(key);
         }
         for (const { tracked, response } of tracker.completed) {
           const { request, key, confirmations } = tracked;
-          const max = requested.get(key);
-          if (max === undefined) continue;
+          const extremes = requested.get(key);
+          if (extremes === undefined) continue;
           if (unbounded.has(key) || tracker.getLog(key).mutations.length > 0) continue;
           const timestamp = timestamps.get(request.request);
           const holders =
@@ -57,12 +59,12 @@ export const cassandraCountersAreBounded: Invariant = {
           }
           if (request.kind !== "get") continue;
           checked += 1;
-          const min = confirmations
-            .filter((each) => tracker.mustSee(tracked, each, who.state))
-            .reduce((sum, { added }) => sum + added, 0);
+          const visible = confirmations.filter((each) => tracker.mustSee(tracked, each, who.state));
+          const min = visible.reduce((sum, { added }) => sum + added, extremes.min);
+          const max = visible.reduce((sum, { subtracted }) => sum - subtracted, extremes.max);
           const value = Number(response.value ?? 0);
           if (value >= min && value <= max) continue;
-          return `${who.address} returned ${value} for ${key}, expected at least ${min} (acknowledged) and at most ${max} (requested)`;
+          return `${who.address} returned ${value} for ${key}, but the requested and acknowledged updates allow only ${min} to ${max}`;
         }
         return undefined;
       },

@@ -154,7 +154,7 @@ export class ClusterTracker {
     return this.getLog(key).wasRemovedBy(timestamp, this.maxClock - gcGrace);
   }
 
-  confirm(tracked: TrackedRequest, key: string, timestamp: number, added = 0): void {
+  confirm(tracked: TrackedRequest, key: string, timestamp: number, delta = 0): void {
     const { request, quorum, diskLosses, unsafeChanges } = tracked;
     const by = request.kind === "get" || request.kind === "query" ? "read" : "acknowledged";
     this.getLog(key).confirm({
@@ -163,7 +163,8 @@ export class ClusterTracker {
       unsafeChanges,
       by,
       timestamp,
-      added,
+      added: Math.max(0, delta),
+      subtracted: Math.max(0, -delta),
       step: this.step,
     });
   }

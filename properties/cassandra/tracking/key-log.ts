@@ -29,6 +29,8 @@ export interface Confirmation extends LossCounts {
   readonly timestamp: number;
   /** The sum of the acknowledged counter increments. */
   readonly added: number;
+  /** The sum of the acknowledged counter decrements, as a positive number. */
+  readonly subtracted: number;
   readonly step: number;
 }
 
@@ -50,10 +52,11 @@ export class KeyLog {
     );
     const last = this.confirmations[index];
     if (last === undefined) this.confirmations = [...this.confirmations, next];
-    else if (next.added !== 0) {
+    else if (next.added + next.subtracted > 0) {
       this.confirmations = this.confirmations.with(index, {
         ...last,
         added: last.added + next.added,
+        subtracted: last.subtracted + next.subtracted,
       });
     } else if (next.timestamp > last.timestamp) {
       this.confirmations = this.confirmations.with(index, next);

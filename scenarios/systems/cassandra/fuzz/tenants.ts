@@ -52,20 +52,22 @@ export function drawTenants(
     workload:
       name === "ties"
         ? drawTies(random, duration)
-        : openLoop({
-            // A lightweight transaction costs several rounds.
-            arrivals: poisson({ perSecond: name === "serial" ? perSecond / 2 : perSecond }),
-            keys,
-            ...table,
-            valueBytes: 20,
-            retries: oneIn(random, 4),
-            reads: oneIn(random, 6) ? "eventual" : drawReadLevel(random, config.copies),
-            ...(oneIn(random, 2) && { writeConsistency: drawWriteLevel(random, config.copies) }),
-            ...(chosen.has("index") && {
-              attributes: [{ ...color, absent: pick(random, [0, 0.2]) }],
+        : name === "counters" && oneIn(random, 2)
+          ? drawSignedUpdates(random, config, duration)
+          : openLoop({
+              // A lightweight transaction costs several rounds.
+              arrivals: poisson({ perSecond: name === "serial" ? perSecond / 2 : perSecond }),
+              keys,
+              ...table,
+              valueBytes: 20,
+              retries: oneIn(random, 4),
+              reads: oneIn(random, 6) ? "eventual" : drawReadLevel(random, config.copies),
+              ...(oneIn(random, 2) && { writeConsistency: drawWriteLevel(random, config.copies) }),
+              ...(chosen.has("index") && {
+                attributes: [{ ...color, absent: pick(random, [0, 0.2]) }],
+              }),
+              ...drawRequests(random, name, config, keys),
             }),
-            ...drawRequests(random, name, config, keys),
-          }),
   }));
 }
 
@@ -136,4 +138,28 @@ function drawTies(random: RandomStream, duration: Duration): Workload {
     }
   }
   return writtenWorkload(requests);
+}
+
+/** A request mix only adds 1 to counters, which makes a share's count indistinguishable from its clock. */
+function drawSignedUpdates(random: RandomStream, { copies }: Config, duration: Duration): Workload {
+  const reads = drawReadLevel(random, copies);
+  // Counters do not support ANY.
+  const writes = drawReadLevel(random, copies);
+  const requests = Array.from({ length: 100 }, (): WrittenRequest => {
+    const item = { key: `balance-${random.below(3)}`, bytes: 20 };
+    return {
+      at: random.below(duration),
+      client: random.below(2),
+      call: oneIn(random, 3)
+        ? { kind: "get", ...item, consistency: reads }
+        : {
+            kind: "update",
+            ...item,
+            consistency: writes,
+            condition: undefined,
+            add: wholeFrom(random, -5, 5),
+          },
+    };
+  });
+  return { ...writtenWorkload(requests), retries: oneIn(random, 4) };
 }

@@ -49,7 +49,9 @@ export function drawDenseFaults(context: FaultContext): readonly FaultSpec[] {
   const meanGap = Math.max(Math.min(gap, end / 2), end / maxEpisodes) / intensity;
   const nextGap = (): number => 1 + random.below(Math.ceil(2 * meanGap));
   const drawn: FaultSpec[] = [];
-  for (let from = nextGap(); from < end; from += nextGap()) {
+  // A machine that crashes before its first flush looks wiped. Without a majority of others, the system would never start.
+  const startup = replicas(context).length < 3 ? Math.min(ms(5), end / 10) : 0;
+  for (let from = Math.max(startup, nextGap()); from < end; from += nextGap()) {
     if (bursts.length > 0 && oneIn(random, 3)) {
       drawn.push(...pick(random, bursts)(context, from));
       from += timing.failover / intensity;
@@ -105,17 +107,15 @@ const powerFailure: Burst = (context, from) => {
   const all = shuffled(random, replicas(context));
   const lead = drawLength(context, [1 / 4, 1]);
   const before = interval(context, from, lead + ms(2));
-  return all
-    .slice(0, wholeFrom(random, 1, all.length))
-    .flatMap((machine) => [
-      ...(
-        ["slow-disk", pick(random, ["torn-write", "lost-unsynced-writes"] as const)] as const
-      ).map((kind) => drawFault(kind, before, { ...targets, storage: [machine] }, [], random)),
-      crash({
-        machine,
-        ...interval(context, from + lead, drawLength(context, [1 / 16, 1 / 2, 2])),
-      }),
-    ]);
+  return all.slice(0, wholeFrom(random, 1, all.length)).flatMap((machine) => [
+    ...(["slow-disk", pick(random, ["torn-write", "lost-unsynced-writes"] as const)] as const).map(
+      (kind) => drawFault(kind, before, { ...targets, storage: [machine] }, [], random),
+    ),
+    crash({
+      machine,
+      ...interval(context, from + lead, drawLength(context, [1 / 16, 1 / 2, 2])),
+    }),
+  ]);
 };
 
 /** Restarts the other replicas while one is out, so that they must remember their votes and leases. */

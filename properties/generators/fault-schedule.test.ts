@@ -240,3 +240,10 @@ test("no disk is wiped around a planned outage of another replica", (t) => {
     .map((spec) => "machine" in spec && spec.machine);
   t.deepEqual([...new Set(wiped)], [storage[0]]);
 });
+
+test("dense faults let a single storage machine initialize its disk first", (t) => {
+  const machines = world.machines.filter(({ name }) => name === storage[0]);
+  const options = { machines, dense: true, duration: seconds(1), timing: { failover: ms(50) } };
+  const starts = many(100, options).map(([first]) => first!.from);
+  t.is(Math.min(...starts), ms(5));
+});

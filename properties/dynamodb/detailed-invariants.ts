@@ -1,4 +1,5 @@
 import type { Invariant } from "../property.ts";
+import { backfillsAreComplete } from "./detailed-invariants/backfills-are-complete.ts";
 import { consumersKeepOrder } from "./detailed-invariants/consumers-keep-order.ts";
 import { itemsMatchTheLog } from "./detailed-invariants/items-match-the-log.ts";
 import { leasesAreGranted } from "./detailed-invariants/leases-are-granted.ts";
@@ -6,6 +7,7 @@ import { onlyLeadersCommit } from "./detailed-invariants/only-leaders-commit.ts"
 import { quorumReadsRespectLeases } from "./detailed-invariants/quorum-reads-respect-leases.ts";
 import { readsMatchTheItems } from "./detailed-invariants/reads-match-the-items.ts";
 import { recordsFollowTheirPredecessors } from "./detailed-invariants/records-follow-their-predecessors.ts";
+import { replicatedWritesAreCommitted } from "./detailed-invariants/replicated-writes-are-committed.ts";
 import { splitsDivideTraffic } from "./detailed-invariants/splits-divide-traffic.ts";
 import { streamImagesMatch } from "./detailed-invariants/stream-images-match.ts";
 import { transactionsReleaseItems } from "./detailed-invariants/transactions-release-items.ts";
@@ -28,6 +30,8 @@ export const detailedInvariants: readonly Invariant[] = [
   transactionsReleaseItems,
   writesFollowReaders,
   versionsNeverRegress,
+  backfillsAreComplete,
+  replicatedWritesAreCommitted,
   streamImagesMatch,
   consumersKeepOrder,
   splitsDivideTraffic,

@@ -28,6 +28,7 @@ for (const [bug, check] of [
   ["read-uncommitted", "reads-match-the-items"],
   ["follower-applies-wrong-value", "items-match-the-log"],
   ["last-arrival-wins", "versions-never-regress"],
+  ["replication-noted-when-sent", "replicated-writes-are-committed"],
   ["stream-shows-uncommitted", "stream-images-match"],
   ["placeholder-outlives-cancel", "transactions-release-items"],
   ["writes-slip-before-readers", "writes-follow-readers"],

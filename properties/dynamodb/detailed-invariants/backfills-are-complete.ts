@@ -1,0 +1,57 @@
+import { entriesOf } from "../../../sim/parts/ordered-map.ts";
+import { parseEntryKey } from "../../../sim/parts/primary-key.ts";
+import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { indexTable } from "../../../sim/systems/dynamodb/tables.ts";
+import type { Invariant } from "../../property.ts";
+import { expectedEntry, placeOf } from "../indexes/expected-entry.ts";
+import { followCommitted } from "../recorders/committed-records.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Convergence checks miss an incomplete backfill if a retry or a later write supplies the entry. */
+export const backfillsAreComplete: Invariant = {
+  kind: "invariant",
+  name: "backfills-are-complete",
+  statement: "A GSI backfill ends only after the index has committed all preexisting items.",
+  source: "developer guide, managing GSIs (backfilling)",
+  watches: [replica],
+  onOccasion: true,
+  watch() {
+    const readCommitted = followCommitted();
+    const entries = new Set<string>();
+    return countingWatcher((step, count) => {
+      const { table, records = [] } = readCommitted(step) ?? {};
+      for (const record of records) {
+        if (record.extras?.source !== undefined) {
+          const { partition, sort, of } = parseEntryKey(record.key);
+          entries.add(`${table} ${placeOf(partition, sort, of)} = ${record.value}`);
+        }
+        for (const entry of listBackfilledEntries(step.by(replica)!.who.state, record)) {
+          count();
+          if (!entries.has(entry))
+            return `${step.who.address} ended a backfill before the entry ${JSON.stringify(entry)} was committed`;
+        }
+      }
+      return undefined;
+    });
+  },
+};
+
+/** If the record ends a backfill, lists the entries of the items that are unchanged since it began. */
+function listBackfilledEntries(
+  { setup, followed, items }: Readonly<ReplicaState>,
+  { order }: LogRecord,
+): readonly string[] {
+  const table = setup.derived?.table;
+  if (order?.kind !== "followed" || table?.indexes === undefined) return [];
+  return table.indexes.flatMap((index) => {
+    const name = indexTable(table.name, index.name);
+    if (!order.upTo.some(([marker]) => marker === `${name} scanned`)) return [];
+    const start = followed?.get(`${name} begun`) ?? Number.POSITIVE_INFINITY;
+    return entriesOf(items).flatMap(([key, item]) => {
+      const entry = item.lsn <= start ? expectedEntry(index, key, item) : undefined;
+      return entry === undefined ? [] : [`${name} ${entry.place} = ${entry.shows}`];
+    });
+  });
+}

@@ -1,0 +1,63 @@
+import type { Step } from "../../../sim/kernel/observer.ts";
+import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
+import type { Invariant } from "../../property.ts";
+import { followCommitted } from "../recorders/committed-records.ts";
+import { isLater } from "../rules/last-writer.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** Convergence checks miss a dropped write unless it is the last write of its item. */
+export const replicatedWritesAreCommitted: Invariant = {
+  kind: "invariant",
+  name: "replicated-writes-are-committed",
+  statement:
+    "A replicator moves past a write only after the other Region has committed it or a newer one.",
+  source: "developer guide, global tables (every write is replicated to all Regions)",
+  watches: [replica, streamConsumer],
+  onOccasion: true,
+  watch() {
+    const readCommitted = followCommitted();
+    const versions: CommittedVersions = { byPosition: new Map(), latest: new Map() };
+    return countingWatcher((step, count) => {
+      const { table, records = [] } = readCommitted(step) ?? {};
+      for (const { key, lsn, extras } of records) {
+        if (extras?.global === undefined) continue;
+        versions.byPosition.set(`${table} ${key} ${lsn}`, extras.global);
+        versions.latest.set(`${table} ${key}`, extras.global);
+      }
+      return checkReplicator(step, versions, count);
+    });
+  },
+};
+
+interface CommittedVersions {
+  readonly byPosition: Map<string, Version>;
+  readonly latest: Map<string, Version>;
+}
+
+function checkReplicator(
+  step: Step,
+  { byPosition, latest }: CommittedVersions,
+  count: () => void,
+): string | undefined {
+  const move = step.by(streamConsumer);
+  if (move?.who.state.setup.replication === undefined) return undefined;
+  const { spec, replication } = move.who.state.setup;
+  const batch = move.effects.flatMap((effect) =>
+    effect.kind === "note" && effect.fact.kind === "stream-applied"
+      ? (effect.fact as StreamApplied).records
+      : [],
+  );
+  // Only the last change of an item in a batch is sent, and only by the Region that made it.
+  for (const [key, sequence] of new Map(batch.map((each) => [each.key, each.sequence]))) {
+    const version = byPosition.get(`${spec.table} ${key} ${sequence}`);
+    if (version?.region !== replication.from) continue;
+    count();
+    const remote = latest.get(`${replication.table} ${key}`);
+    if (remote === undefined || isLater(version, remote))
+      return `${step.who.address} moved past change ${sequence} of ${JSON.stringify(key)} before ${replication.table} committed it`;
+  }
+  return undefined;
+}

@@ -135,6 +135,8 @@ export interface StreamRecords extends Numbered {
 /** Definite: nothing was read (API reference, errors of streams GetRecords). */
 export interface StreamRefused extends Numbered {
   readonly kind: "stream-refused";
+  /** The position of the rejected iterator. Present only if the reason is "trimmed". */
+  readonly asked?: Lsn;
   readonly shard: string;
   readonly reason: "limit-exceeded" | "expired-iterator" | "trimmed" | "no-such-shard";
 }

@@ -70,6 +70,7 @@ export function giveRecords(
       kind: "stream-refused",
       shard: id,
       reason: reason ?? "no-such-shard",
+      ...(reason === "trimmed" && { asked: after }),
       ...numberOf(asked),
     });
   }

@@ -49,7 +49,9 @@ function askShard({ setup }: ConsumerState, reading: Reading, effects: ConsumerE
 
 export function onIterator(state: ConsumerState, { shard, iterator }: IteratorGiven): void {
   const reading = state.readings.get(shard);
-  if (reading === undefined) return;
+  // A late or duplicate response must not move the consumer, or it would repeat or skip records.
+  if (reading === undefined || reading.iterator !== undefined) return;
+  if (iterator !== undefined && iterator.after < (reading.done ?? 0)) return;
   reading.asked = undefined;
   reading.iterator = iterator;
 }
@@ -77,11 +79,13 @@ export function onRecords(
 /** Too many readers, or too often: later. An iterator that is too old is asked for anew. */
 export function onRefused(
   state: ConsumerState,
-  { shard, reason }: StreamRefused,
+  { shard, reason, asked }: StreamRefused,
   effects: ConsumerEffects,
 ): void {
   const reading = state.readings.get(shard);
   if (reading === undefined) return;
+  // A late "trimmed" response would discard the progress made since.
+  if (asked !== undefined && asked !== reading.iterator?.after) return;
   reading.asked = undefined;
   const fact: StreamReadRefused = { kind: "stream-read-refused" };
   effects.note(fact);

@@ -69,14 +69,18 @@ export interface Judged {
 
 export function judge(chosen: Case, evidence: Evidence): Judged {
   const guarantees = (evidence.guarantees ?? []).flatMap((each) => expected(each, evidence));
+  const named = new Set(chosen.expect.map(({ property }) => property.name));
   const found = [
     ...assertions(evidence),
     ...chosen.expect.flatMap((expectation) => expected(expectation, evidence)),
     ...guarantees,
-    ...evidence.invariants.filter(hadOccasion).map(({ invariant, finding }) => {
-      const because = chosen.breaksInvariants?.[invariant.name];
-      return result(invariant, finding, because === undefined ? "holds" : "broken", because);
-    }),
+    ...evidence.invariants
+      .filter(hadOccasion)
+      .filter(({ invariant }) => !named.has(invariant.name))
+      .map(({ invariant, finding }) => {
+        const because = chosen.breaksInvariants?.[invariant.name];
+        return result(invariant, finding, because === undefined ? "holds" : "broken", because);
+      }),
   ];
   // A scenario must exercise the checks that it names, but only with its own faults and workload.
   const isModified = chosen.modified !== undefined || chosen.isUnderAnotherLoad === true;

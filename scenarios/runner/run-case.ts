@@ -78,7 +78,7 @@ export function runCase(
     checks.sizeOf,
   );
   noteStored(assembled.deployment.stored ?? [], history.observer);
-  const watch = monitorInvariants(invariantsFor(assembled));
+  const watch = monitorInvariants(invariantsFor(assembled, chosen.expect));
   const statuses = recordStatuses(system, assembled.deployment);
   const recorders = checks.recorders?.(at(phases.loadEnds) as SimTime) ?? [];
   const coverage = options.coverage

@@ -127,3 +127,12 @@ test("a failed invariant comes before its symptoms", (t) => {
   );
   t.is(sentence, "watched: the cause.");
 });
+
+test("an invariant that only the scenario names is watched, and reported once", (t) => {
+  const own = invariant({ after: () => "violated", checked: 1 });
+  const { properties } = run(underRandomFaults(scenarioWith({}, holds(passes), holds(own)), 1));
+  t.deepEqual(
+    properties.filter(({ name }) => name === "watched").map(({ verdict }) => verdict),
+    ["broken"],
+  );
+});

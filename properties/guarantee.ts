@@ -23,8 +23,8 @@ export interface Guarantee {
    */
   readonly kind: (typeof guaranteeKinds)[number];
   readonly property: HistoryProperty | FinalProperty;
-/** The same check with hints from the final state, such as the order of the log. Default: `property`. */
-withHints?(run: RunConditions): HistoryProperty;
+  /** The same check with hints from the final state, such as the order of the log. Default: `property`. */
+  withHints?(run: RunConditions): HistoryProperty;
   /** The consistency levels and faults for which it holds, as the manual prints them. */
   readonly scope: string;
   /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */

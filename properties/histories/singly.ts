@@ -42,8 +42,11 @@ export function requestsOf(operations: readonly Operation[]): readonly Operation
 function asOne(before: Operation, attempt: Operation): Operation {
   const isKnown = before.outcome === "ok" || before.error === "transaction-canceled";
   // A rejected retry says nothing about an earlier attempt that got no response.
-const isStillOpen = before.outcome === "info" && attempt.outcome === "fail" && attempt.error !== "transaction-canceled";
-const later = isKnown || isStillOpen ? before : doubted(attempt);
+  const isStillOpen =
+    before.outcome === "info" &&
+    attempt.outcome === "fail" &&
+    attempt.error !== "transaction-canceled";
+  const later = isKnown || isStillOpen ? before : doubted(attempt);
   const { invoked, request, attempt: first, retryOf } = before;
   return { ...later, invoked, request, attempt: first, retryOf };
 }

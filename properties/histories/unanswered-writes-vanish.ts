@@ -5,8 +5,8 @@ import { finalReads } from "./acknowledged-writes-survive.ts";
 /** What callers like to think of a time-out. No store promises it; puts of values that are all different only. */
 export const unansweredWritesVanish: HistoryProperty = {
   kind: "history",
-// No system guarantees this: it depends on how long the scenario's own fault lasts.
-isNumeric: true,
+  // No system guarantees this: it depends on how long the scenario's own fault lasts.
+  isNumeric: true,
   needsAudit: true,
   name: "unanswered-writes-vanish",
   statement:

@@ -10,8 +10,16 @@ function isLegal(read: number | undefined, logged: readonly number[]): boolean {
     { request: 2, kind: "update", argument: 1, outcome: "info" },
     { request: 3, kind: "get", outcome: "ok", result: read },
   ] as Operation[];
-  const timed = calls.map((call, index) => ({ call, invoked: 10 * index, returned: call.outcome === "ok" ? 10 * index + 1 : Infinity }));
-  const writes = logged.map((request, index) => ({ request, version: index + 1, value: index + 1 }));
+  const timed = calls.map((call, index) => ({
+    call,
+    invoked: 10 * index,
+    returned: call.outcome === "ok" ? 10 * index + 1 : Infinity,
+  }));
+  const writes = logged.map((request, index) => ({
+    request,
+    version: index + 1,
+    value: index + 1,
+  }));
   return isLegalInLoggedOrder(partOf("x", timed), writes, new Map());
 }
 

@@ -18,13 +18,18 @@ export interface LoggedWrite {
 }
 
 /** `firstAttempts` maps each retry to its first attempt, for transactions whose attempts count as one. */
-export function isLegalInLoggedOrder(part: Part<Operation>, writes: readonly LoggedWrite[], firstAttempts: ReadonlyMap<number, number>): boolean {
+export function isLegalInLoggedOrder(
+  part: Part<Operation>,
+  writes: readonly LoggedWrite[],
+  firstAttempts: ReadonlyMap<number, number>,
+): boolean {
   const { calls, invoked, returned } = part;
   const writers = matchWriters(calls, writes, firstAttempts);
   if (writers === undefined) return false;
   // No read may come before a write that had returned when the read began.
   const deadlines = [...writers.map((index) => returned[index]!), Infinity];
-  for (let at = writers.length - 1; at >= 0; at -= 1) deadlines[at] = Math.min(deadlines[at]!, deadlines[at + 1]!);
+  for (let at = writers.length - 1; at >= 0; at -= 1)
+    deadlines[at] = Math.min(deadlines[at]!, deadlines[at + 1]!);
   const order: number[] = [];
   let [next, waiting] = [0, [] as number[]];
   for (const [at, writeDeadline] of deadlines.entries()) {
@@ -33,7 +38,9 @@ export function isLegalInLoggedOrder(part: Part<Operation>, writes: readonly Log
     }
     let deadline = writeDeadline;
     waiting = waiting.filter((index) => {
-      const fits = invoked[index]! <= deadline && keyValue.step(writes[at - 1]?.value, calls[index]!) !== illegal;
+      const fits =
+        invoked[index]! <= deadline &&
+        keyValue.step(writes[at - 1]?.value, calls[index]!) !== illegal;
       if (fits) order.push(index);
       else deadline = Math.min(deadline, returned[index]!);
       return !fits;
@@ -46,15 +53,31 @@ export function isLegalInLoggedOrder(part: Part<Operation>, writes: readonly Log
 const isReadOnly = ({ kind, outcome }: Operation): boolean => kind === "get" || outcome === "fail";
 
 /** An interactive transaction is logged under the ID of one of its statements, so it is matched by version or value. */
-function matchWriters(calls: readonly Operation[], writes: readonly LoggedWrite[], firstAttempts: ReadonlyMap<number, number>): readonly number[] | undefined {
+function matchWriters(
+  calls: readonly Operation[],
+  writes: readonly LoggedWrite[],
+  firstAttempts: ReadonlyMap<number, number>,
+): readonly number[] | undefined {
   const unmatched = new Set([...calls.keys()].filter((index) => !isReadOnly(calls[index]!)));
-  const byRequest = new Map<number | undefined, number>([...unmatched].map((index) => [calls[index]!.request, index]));
+  const byRequest = new Map<number | undefined, number>(
+    [...unmatched].map((index) => [calls[index]!.request, index]),
+  );
   const byVersion = new Map([...unmatched].map((index) => [calls[index]!.version, index]));
-  const writers = writes.map(({ request, version }) => byRequest.get(request) ?? byRequest.get(firstAttempts.get(request!)) ?? byVersion.get(version));
+  const writers = writes.map(
+    ({ request, version }) =>
+      byRequest.get(request) ??
+      byRequest.get(firstAttempts.get(request!)) ??
+      byVersion.get(version),
+  );
   for (const index of writers) unmatched.delete(index!);
   for (const [at, { value }] of writes.entries()) {
     if (writers[at] !== undefined) continue;
-    const candidates = [...unmatched].filter((index) => calls[index]!.kind === "put" && calls[index]!.argument === value && keyValue.step(writes[at - 1]?.value, calls[index]!) === value);
+    const candidates = [...unmatched].filter(
+      (index) =>
+        calls[index]!.kind === "put" &&
+        calls[index]!.argument === value &&
+        keyValue.step(writes[at - 1]?.value, calls[index]!) === value,
+    );
     writers[at] = candidates.find((index) => calls[index]!.outcome === "ok") ?? candidates[0];
     if (!unmatched.delete(writers[at]!)) return undefined;
   }

@@ -177,11 +177,16 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const { arrival, response, state, tree } = exchange;
   const { role, committed, applied } = state;
   if (role !== "primary" && role !== "secondary") return `the member is in state ${role}`;
-  
-const concern = concernOf(request, state);
+
+  const concern = concernOf(request, state);
   // A primary can confirm a linearizable read and step down in the same event.
-if (role === "secondary" && concern !== "linearizable" && state.setup.config.readPreference === "primary") return "a secondary served it despite read preference primary";
-const isMajority = concern === "majority" || concern === "snapshot";
+  if (
+    role === "secondary" &&
+    concern !== "linearizable" &&
+    state.setup.config.readPreference === "primary"
+  )
+    return "a secondary served it despite read preference primary";
+  const isMajority = concern === "majority" || concern === "snapshot";
   const at = exchange.at ?? (isMajority ? Math.min(committed, applied) : arrival.applied);
   if ((isMajority || concern === "linearizable") && at > committed) {
     return `read concern ${concern} read at ${opTimeText(at)}, beyond the commit point ${opTimeText(committed)}`;

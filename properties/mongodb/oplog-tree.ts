@@ -19,8 +19,8 @@ interface Branch {
 interface DocumentVersion {
   readonly at: number;
   readonly change: Change;
-/** When it was written, which orders the writes of different shards. */
-readonly now: number;
+  /** When it was written, which orders the writes of different shards. */
+  readonly now: number;
 }
 
 export class OplogTree {
@@ -96,10 +96,10 @@ export class OplogTree {
   }
 
   listWrites(key: string, last: number): readonly DocumentVersion[] {
-return this.versions.get(key)?.filter(({ at }) => this.contains(last, at)) ?? [];
-}
+    return this.versions.get(key)?.filter(({ at }) => this.contains(last, at)) ?? [];
+  }
 
-keys(): Iterable<string> {
+  keys(): Iterable<string> {
     return this.versions.keys();
   }
 }

@@ -1,4 +1,3 @@
-import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { copiesOf } from "./copies.ts";
@@ -6,6 +5,7 @@ import { recordRelational } from "./figures.ts";
 import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
 import { relationalCommitsReachTheirLevel } from "./invariants/relational-commits-reach-their-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
+import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
 import { relationalLockWaitsEnd } from "./invariants/relational-lock-waits-end.ts";
 import { relationalNewestPrimaryAnswers } from "./invariants/relational-newest-primary-answers.ts";
 import { relationalOnePrimaryATimeline } from "./invariants/relational-one-primary-a-timeline.ts";
@@ -27,7 +27,8 @@ export const relationalChecks: SystemChecks = {
     relationalStandbysReportTruthfully,
     relationalResponsesMatchLog,
     relationalLockWaitsEnd,
-  relationalLeaderLockIsHonored,],
+    relationalLeaderLockIsHonored,
+  ],
   guarantees: relationalGuarantees,
   timing: relationalTiming,
   recorders: () => [recordRelational()],

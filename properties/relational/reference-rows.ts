@@ -25,8 +25,9 @@ export class ReferenceRows {
   commit(changes: readonly Change[], writer?: GraphNode): void {
     this.sequence += 1;
     for (const change of changes) {
-if (!this.isNoOp(change)) this.versionsFor(change.key).push({ change, sequence: this.sequence, writer });
-}
+      if (!this.isNoOp(change))
+        this.versionsFor(change.key).push({ change, sequence: this.sequence, writer });
+    }
   }
 
   read(key: string, snapshot = this.sequence): RowVersion {
@@ -68,9 +69,11 @@ if (!this.isNoOp(change)) this.versionsFor(change.key).push({ change, sequence: 
   }
 
   /** Deleting a missing row conflicts with nothing, not even a gap lock. */
-private isNoOp({ key, value }: Change): boolean { return value === undefined && this.read(key).change?.value === undefined; }
+  private isNoOp({ key, value }: Change): boolean {
+    return value === undefined && this.read(key).change?.value === undefined;
+  }
 
-private versionsFor(key: string): RowVersion[] {
+  private versionsFor(key: string): RowVersion[] {
     let versions = this.versions.get(key);
     if (versions === undefined)
       this.versions.set(key, (versions = [{ change: undefined, sequence: 0, writer: undefined }]));

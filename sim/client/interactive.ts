@@ -141,11 +141,12 @@ function withVersions(
   if (told === undefined) return undefined;
   let put = 0;
   const written = new Map<string, number | undefined>();
-return parts.map(({ kind, key, result: value, version }) => {
-if (kind === "put") written.set(key, told[put++]?.version);
-// A read of the transaction's own write has that write's version.
-return { value, version: written.has(key) ? written.get(key) : version };
-}); }
+  return parts.map(({ kind, key, result: value, version }) => {
+    if (kind === "put") written.set(key, told[put++]?.version);
+    // A read of the transaction's own write has that write's version.
+    return { value, version: written.has(key) ? written.get(key) : version };
+  });
+}
 
 /** A put writes so much more than the transaction has read of the item; undefined: there was none. */
 function partOf(

@@ -31,13 +31,17 @@ export const mongodbMigrationsUseCommittedData: Invariant = {
         const { message } = effect;
         if (message.kind === "part-kept") {
           count();
-          if (arrivals.get(`${address} ${message.id} ${message.part}`)! <= state.committed) continue;
+          if (arrivals.get(`${address} ${message.id} ${message.part}`)! <= state.committed)
+            continue;
           return `${address} confirmed batch ${message.part} of migration ${message.id} before a majority had it`;
         }
         if (message.kind !== "cluster-map") continue;
         count();
         const committed = tree.read(mapName, state.committed)?.change.value;
-        if (committed === undefined || JSON.parse(String(committed)).version < message.map.version) {
+        if (
+          committed === undefined ||
+          JSON.parse(String(committed)).version < message.map.version
+        ) {
           return `${address} published version ${message.map.version} of the routing table before a majority had it`;
         }
       }

@@ -6,7 +6,8 @@ import type { Invariant } from "../../property.ts";
 export const mongodbTransactionsExpire: Invariant = {
   kind: "invariant",
   name: "mongodb-transactions-expire",
-  statement: "A primary aborts a transaction within one heartbeat interval after its lifetime limit.",
+  statement:
+    "A primary aborts a transaction within one heartbeat interval after its lifetime limit.",
   source: "MongoDB's manual, transactionLifetimeLimitSeconds",
   watches: [member],
   onOccasion: true,
@@ -17,7 +18,8 @@ export const mongodbTransactionsExpire: Invariant = {
       const { leading, at, setup } = who.state;
       for (const [id, { since }] of leading?.open ?? []) {
         count();
-        if (at - since > setup.config.transactionLifetime) return `${who.address} keeps transaction r${id} open beyond transactionLifetime`;
+        if (at - since > setup.config.transactionLifetime)
+          return `${who.address} keeps transaction r${id} open beyond transactionLifetime`;
       }
       return undefined;
     }),

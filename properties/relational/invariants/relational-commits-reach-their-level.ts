@@ -1,5 +1,5 @@
-import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
+import { recordAt } from "../../../sim/parts/replicated-log.ts";
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { nowOnDisk } from "../../now-on-disk.ts";
@@ -61,11 +61,13 @@ export const relationalCommitsReachTheirLevel: Invariant = {
         const { synchronousStandbys } = state.setup.config;
         const synchronous = goesOnAlone(move) ? 0 : synchronousStandbys;
         // A new primary shows commits of earlier timelines. They are safe once its own first record is.
-if (move.effects.some((each) => each.kind === "mark" && each.name === "primary-serves")) {
-const first = placeOf(recordAt(state.wal.log, state.leading!.begins)!);
-if ((disks.get(first)?.size ?? 0) <= synchronous) {return `${address} began to serve before its first record ${placeText(first)} was on the required disks`;}
-}
-for (const { level, position } of acknowledged(step)) {
+        if (move.effects.some((each) => each.kind === "mark" && each.name === "primary-serves")) {
+          const first = placeOf(recordAt(state.wal.log, state.leading!.begins)!);
+          if ((disks.get(first)?.size ?? 0) <= synchronous) {
+            return `${address} began to serve before its first record ${placeText(first)} was on the required disks`;
+          }
+        }
+        for (const { level, position } of acknowledged(step)) {
           checked += 1;
           if (level === "remote_write" || level === "remote_apply") {
             const standbys = [...(progress.get(state.timeline)?.values() ?? [])];

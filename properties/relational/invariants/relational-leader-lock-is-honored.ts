@@ -25,23 +25,35 @@ export const relationalLeaderLockIsHonored: Invariant = {
       if (previous !== undefined) {
         previous.at = Math.min(previous.at, clock);
         if (clock >= previous.at + config.lockLasts) granted.delete(address);
-        else if (state.lock.until < previous.at + config.lockLasts || (state.lock.holder ?? previous.holder) !== previous.holder) {
+        else if (
+          state.lock.until < previous.at + config.lockLasts ||
+          (state.lock.holder ?? previous.holder) !== previous.holder
+        ) {
           return `${address} released the leader lock of ${previous.holder} before it expired`;
         }
       }
       if (event?.kind !== "message") return undefined;
       const { from, message } = event;
-      const isGranted = effects.some((each) => each.kind === "send" && each.message.kind === "renewed" && each.message.sentAt !== undefined);
+      const isGranted = effects.some(
+        (each) =>
+          each.kind === "send" &&
+          each.message.kind === "renewed" &&
+          each.message.sentAt !== undefined,
+      );
       if (isGranted) granted.set(address, { holder: from, at: clock });
       if (message.kind !== "renewed" || state.leading === undefined) return undefined;
       const times = renewals.get(state.timeline) ?? new Map<Address, number>();
       renewals.set(state.timeline, times);
-      if (message.sentAt !== undefined && message.timeline === state.timeline) times.set(from, Math.max(message.sentAt, times.get(from) ?? 0));
+      if (message.sentAt !== undefined && message.timeline === state.timeline)
+        times.set(from, Math.max(message.sentAt, times.get(from) ?? 0));
       const { lockedUntil, isOpen } = state.leading;
       if (!isOpen || !config.fencing) return undefined;
       count();
-      const supporters = 1 + [...times.values()].filter((at) => at + config.lockLasts > lockedUntil).length;
-      return 2 * supporters > servers.length ? undefined : `${address} relies on its leader lock for longer than a majority has granted it`;
+      const supporters =
+        1 + [...times.values()].filter((at) => at + config.lockLasts > lockedUntil).length;
+      return 2 * supporters > servers.length
+        ? undefined
+        : `${address} relies on its leader lock for longer than a majority has granted it`;
     });
   },
 };

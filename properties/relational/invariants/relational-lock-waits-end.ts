@@ -56,7 +56,7 @@ function findEndlessWait(
         );
     const others = holders.map(({ transaction }) => transaction).filter((each) => each !== id);
     const isFirst = claim === undefined || claim === lock!.queue[0];
-if (others.length === 0 && isFirst)
+    if (others.length === 0 && isFirst)
       return `transaction r${id} waits for ${key}, which no other transaction has locked`;
     if (detector === "mysql" || (detector !== undefined && isChecked)) blockers.set(id, others);
   }

@@ -17,8 +17,8 @@ export const relationalStandbysReportTruthfully: Invariant = {
     /** By server: the last log position on its disk. */
     const onDisk = new Map<Address, number>();
     /** By server that has lost its disk: the shortest log that a primary has announced to it since. */
-const toRecover = new Map<Address, number>();
-return countingWatcher((step, count) => {
+    const toRecover = new Map<Address, number>();
+    return countingWatcher((step, count) => {
       const move = step.by(server)!;
       const { address, state } = move.who;
       const { log } = state.wal;
@@ -33,13 +33,16 @@ return countingWatcher((step, count) => {
         return `${address} restarted with a log that ends at ${log.last}, but the log on its disk ends at ${durable}`;
       }
       const { event, who } = move;
-if (event === undefined && who.starts > 1 && who.disk.length === 0 && !state.isWitness) toRecover.set(address, Number.POSITIVE_INFINITY);
-if (toRecover.has(address)) {
-if (event?.kind === "message" && event.message.kind === "stream") toRecover.set(address, Math.min(toRecover.get(address)!, event.message.end));
-if (durable >= toRecover.get(address)!) toRecover.delete(address);
-else if (state.isWhole) return `${address} lost its disk and counts as recovered before it has its primary's log`;
-}
-for (const effect of move.effects) {
+      if (event === undefined && who.starts > 1 && who.disk.length === 0 && !state.isWitness)
+        toRecover.set(address, Number.POSITIVE_INFINITY);
+      if (toRecover.has(address)) {
+        if (event?.kind === "message" && event.message.kind === "stream")
+          toRecover.set(address, Math.min(toRecover.get(address)!, event.message.end));
+        if (durable >= toRecover.get(address)!) toRecover.delete(address);
+        else if (state.isWhole)
+          return `${address} lost its disk and counts as recovered before it has its primary's log`;
+      }
+      for (const effect of move.effects) {
         if (effect.kind !== "send" || effect.message.kind !== "received") continue;
         count();
         const { written, flushed, applied, timeline } = effect.message;

@@ -57,7 +57,11 @@ export function onAskCopy(state: MemberState, from: Address, effects: MongoEffec
   effects.send(from, { kind: "copy", term, data, entries }, bytesOfCopy(data) + bytesOf(entries));
 }
 
-export function onCopy(state: MemberState, { term, data, entries = [] }: Copy, effects: MongoEffects): void {
+export function onCopy(
+  state: MemberState,
+  { term, data, entries = [] }: Copy,
+  effects: MongoEffects,
+): void {
   if (state.role !== "initial-sync" || state.isCopied || term !== state.term) return;
   // A delayed copy must not replace newer data.
   if ((entries.length === 0 ? data.at : timeOf(entries.at(-1)!)) < state.last) return;

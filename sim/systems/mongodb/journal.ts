@@ -85,19 +85,20 @@ export function checkpoint(state: MemberState, effects: MongoEffects): void {
   const entries = recordsBetween(log, log.first, log.last);
   effects.checkpoint({ kind: "checkpoint", data, entries, vote }, bytesOfCopy(data));
   journal.sinceCheckpoint = 0;
-journal.checkpoints = (journal.checkpoints ?? 0) + 1;
-journal.asked = log.last; }
+  journal.checkpoints = (journal.checkpoints ?? 0) + 1;
+  journal.asked = log.last;
+}
 
 /** A checkpoint also makes the entries durable that no journal write has covered. */
 export function noteCheckpointed(state: MemberState, entries: readonly Entry[]): void {
-const { journal } = state;
-journal.checkpoints! -= 1;
-if (entries.length > 0) noteDurable(state, entries);
+  const { journal } = state;
+  journal.checkpoints! -= 1;
+  if (entries.length > 0) noteDurable(state, entries);
 }
 
 function noteDurable(state: MemberState, entries: readonly Entry[]): void {
-const last = timeOf(entries.at(-1)!);
-if (last > state.journal.has && hasEntry(state, last)) state.journal.has = last;
+  const last = timeOf(entries.at(-1)!);
+  if (last > state.journal.has && hasEntry(state, last)) state.journal.has = last;
 }
 
 /** Begins with a copy of somebody's data. */

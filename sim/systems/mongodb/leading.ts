@@ -103,6 +103,8 @@ export function onMajorityTimer(state: MemberState, effects: MongoEffects): void
   if (silence >= electionTimeout && !buggy(state, "never-steps-down")) {
     return stepDown(state, effects);
   }
-  const wait = (silence < electionTimeout ? electionTimeout - silence : electionTimeout) as Duration;
+  const wait = (
+    silence < electionTimeout ? electionTimeout - silence : electionTimeout
+  ) as Duration;
   effects.setTimer("majority-lost", wait, wait);
 }

@@ -27,11 +27,13 @@ export const hasEntry = (state: MemberState, time: OpTime): boolean =>
   termAt(state, lsnOf(time)) === termOf(time);
 
 export function addEntry(state: MemberState, entry: Entry): void {
-  const { log, terms, setup, committed, applied } = state; append(log, entry);
+  const { log, terms, setup, committed, applied } = state;
+  append(log, entry);
   state.last = timeOf(entry);
   if (terms.at(-1)?.term !== entry.term) terms.push({ term: entry.term, first: entry.lsn });
   const surplus = log.last - log.first - setup.config.oplogEntries;
-  if (surplus > 0) trimBefore(log, Math.min(log.first + surplus, lsnOf(committed), lsnOf(applied)) as Lsn);
+  if (surplus > 0)
+    trimBefore(log, Math.min(log.first + surplus, lsnOf(committed), lsnOf(applied)) as Lsn);
 }
 
 /** Readers of what a majority has, and open transactions, see no further back. */

@@ -207,8 +207,8 @@ export interface Journal {
   isWanted: boolean;
   isTimed: boolean;
   sinceCheckpoint: number;
-/** How many checkpoints are being written. */
-checkpoints?: number;
+  /** How many checkpoints are being written. */
+  checkpoints?: number;
 }
 
 export interface MemberState {
@@ -243,8 +243,8 @@ export interface MemberState {
   /** Whether timers run: to show readers what was logged, and to look for what its readers lack. */
   isApplying: boolean;
   isWatching: boolean;
-/** Initial sync has its data and waits for the checkpoint. */
-isCopied?: true;
+  /** Initial sync has its data and waits for the checkpoint. */
+  isCopied?: true;
   /** Why it waits to stand against the primary. */
   takeover: "priority" | "catch-up" | undefined;
   /** It does not stand before. */
@@ -278,4 +278,5 @@ export const otherMembers = ({ setup, self }: MemberState): readonly MemberSpec[
 export const isCatchingUp = ({ leading }: MemberState): boolean =>
   leading !== undefined && !leading.isWritable && leading.handingOverSince === undefined;
 
-export const hasLostData = ({ role, last, spec }: MemberState): boolean => role === "initial-sync" && last === 0 && !spec.isArbiter;
+export const hasLostData = ({ role, last, spec }: MemberState): boolean =>
+  role === "initial-sync" && last === 0 && !spec.isArbiter;

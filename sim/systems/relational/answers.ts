@@ -23,7 +23,7 @@ export function answerTo(request: Asked, { left, writes }: Transaction): Answer 
   }
   if (request.kind !== "commit") {
     const value = writes.get(nameOf(request))?.value;
-return (version) => ({ kind: "done", request: asked, value, version });
+    return (version) => ({ kind: "done", request: asked, value, version });
   }
   const values = [...left];
   return (version) => ({

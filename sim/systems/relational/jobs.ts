@@ -52,8 +52,8 @@ export function onJobAnswer(
       effects.mark("row-deleted-by-job");
     }
   } else if (isServing(state, at) && state.jobRetriedAt !== at) {
-// A retry that fails immediately would fail forever without time passing. The next interval runs the job.
-state.jobRetriedAt = at;
+    // A retry that fails immediately would fail forever without time passing. The next interval runs the job.
+    state.jobRetriedAt = at;
     effects.mark("job-run-again");
     run(state, index, at, effects);
   }

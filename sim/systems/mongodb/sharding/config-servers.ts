@@ -53,8 +53,8 @@ export function onMoveOver(
   const map = mapHere(state);
   if (state.leading?.isWritable !== true || map === undefined) return;
   // Migrations that begin in the same balancer round share an ID.
-const sender = state.setup.cluster!.shards.find(({ members }) => members.includes(from));
-const move = map.moves.find((each) => each.id === id && each.donor === sender?.name);
+  const sender = state.setup.cluster!.shards.find(({ members }) => members.includes(from));
+  const move = map.moves.find((each) => each.id === id && each.donor === sender?.name);
   if (move === undefined) return tell(state, [from], map, [], effects);
   if (map.shards[move.donor]!.term !== term) return;
   const { donor, recipient } = move;

@@ -26,7 +26,9 @@ export function receive(
   if (leading?.isWritable !== true || shard?.isSure !== true) return true;
   const map = mapHere(state)!;
   if (map.version < id) return false;
-  const move = map.moves.find((each) => each.id === id && each.recipient === state.setup.cluster!.shard);
+  const move = map.moves.find(
+    (each) => each.id === id && each.recipient === state.setup.cluster!.shard,
+  );
   const refuse = (): void => effects.send(from, { kind: "part-refused", id, part });
   if (move === undefined) {
     refuse();
@@ -70,7 +72,7 @@ export function noteLeftovers(
   const name = setup.cluster!.shard!;
   const { reception } = shard;
   const incoming = map.moves.find(({ recipient }) => recipient === name);
-if (reception !== undefined && incoming?.id !== reception.move.id) {
+  if (reception !== undefined && incoming?.id !== reception.move.id) {
     shard.reception = undefined;
     // Nobody has ever read it here.
     const { from, to } = reception.move;

@@ -44,6 +44,30 @@ test("a protocol that never acknowledges a write does not pass", async (t) => {
   t.regex(out, /no write was acknowledged in 2 runs/);
 });
 
+test("a scenario that checks only linearizability does not pass if no write is acknowledged", async (t) => {
+  const silent = starter
+    .replace("if (isWrite) effects.persist(", "if (isWrite) void (")
+    .replace(/expect: \[.*\]/, "expect: [holds(linearizable)] }]");
+  const { code, out, err } = await project(t, silent).type(
+    ...fuzzStore,
+    "--seeds",
+    "1..2",
+    "--quiet",
+  );
+  t.is(code, 2, err);
+  t.regex(out, /no write was acknowledged in 2 runs/);
+});
+
+test("an exception in the protocol is reported as the user's error, with its line", async (t) => {
+  const { type } = project(
+    t,
+    starter.replace("if (isWrite) effects.persist(", "if (isWrite) missing("),
+  );
+  const { code, out } = await type(...fuzzStore, "--seeds", "1..2", "--quiet");
+  t.is(code, 254);
+  t.regex(out, /threw an exception, first store\.mjs:\d+: ReferenceError/);
+});
+
 test("a file may export just the protocol", async (t) => {
   const { type } = project(t, starter.slice(0, starter.indexOf("export default")));
   const { code, out } = await type(...fuzzStore, "--seeds", "1..2");

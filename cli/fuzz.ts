@@ -1,10 +1,10 @@
 import { Option } from "commander";
 import { type CommandFile, command, examples } from "./command.ts";
-import { exitCode } from "./exit-code.ts";
 import { findFuzzScenario } from "./fuzz-target.ts";
 import { parseSeed } from "./seed.ts";
 import { runSweep } from "./sweeping/run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./sweeping/search-flags.ts";
+import { sweepExitCode } from "./sweeping/summary.ts";
 import { parseRealTime, readSweep, type SweepFlags } from "./sweeping/sweep-request.ts";
 import { UsageError } from "./usage-error.ts";
 
@@ -50,11 +50,11 @@ export const fuzzCommand: CommandFile = (io, done) => {
     .action(async (system: string, flags: FuzzFlags) => {
       const scenario = await findFuzzScenario(io.directory, system);
       const request = readSweep(io, [scenario], toSweepFlags(system, flags));
-      const { verdict, crashed } = await runSweep(io, {
+      const summary = await runSweep(io, {
         ...request,
         isOpenEnded: flags.seeds === undefined,
       });
-      done(crashed > 0 ? exitCode.crash : exitCode[verdict]);
+      done(sweepExitCode(summary));
     });
 };
 

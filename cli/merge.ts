@@ -1,11 +1,10 @@
 import { resolve } from "node:path";
 import { type CommandFile, command, examples } from "./command.ts";
-import { exitCode } from "./exit-code.ts";
 import { printableJson } from "./printable.ts";
 import { mergeResults } from "./sweeping/merge-results.ts";
 import { readResults, writeResults } from "./sweeping/results-file.ts";
 import { closingLines, groupList, scenarioTable } from "./sweeping/screen-text.ts";
-import { summaryOf } from "./sweeping/summary.ts";
+import { summaryOf, sweepExitCode } from "./sweeping/summary.ts";
 import { paintFor, widthOf } from "./terminal.ts";
 import { systemReason, UsageError } from "./usage-error.ts";
 
@@ -62,5 +61,5 @@ export const mergeCommand: CommandFile = (io, done) =>
         );
       }
       if (!flags.json) io.out.write(closingLines(summary, paint));
-      done(summary.crashed > 0 ? exitCode.crash : exitCode[summary.verdict]);
+      done(sweepExitCode(summary));
     });

@@ -1,9 +1,9 @@
 import { allScenarios, findScenario } from "./catalogue.ts";
 import { type CommandFile, command, examples } from "./command.ts";
-import { exitCode } from "./exit-code.ts";
 import { withLoadFlags } from "./load/load-flags.ts";
 import { runSweep } from "./sweeping/run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./sweeping/search-flags.ts";
+import { sweepExitCode } from "./sweeping/summary.ts";
 import { readSweep, type SweepFlags } from "./sweeping/sweep-request.ts";
 
 /** `quorate sweep`: judges many seeds of one scenario or several, on many workers. */
@@ -36,7 +36,7 @@ export const sweepCommand: CommandFile = (io, done) => {
       const scenarios = names.includes("all")
         ? await allScenarios(io)
         : await Promise.all([...new Set(names)].map((name) => findScenario(io, name)));
-      const { verdict, crashed } = await runSweep(io, readSweep(io, scenarios, flags));
-      done(crashed > 0 ? exitCode.crash : exitCode[verdict]);
+      const summary = await runSweep(io, readSweep(io, scenarios, flags));
+      done(sweepExitCode(summary));
     });
 };

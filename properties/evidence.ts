@@ -101,7 +101,7 @@ const sortByKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
  * nothing: this returns the reason.
  */
 export function explainEmptySearch(evidence: SearchEvidence): string | undefined {
-  if (evidence.runsWithFaults === 0 || evidence.skipped.length === 0) return undefined;
+  if (evidence.runsWithFaults === 0) return undefined;
   const isEmpty = evidence.writesAttempted > 0 && evidence.writesAcknowledged === 0;
   return isEmpty ? `no write was acknowledged in ${countOf(evidence.runs, "run")}.` : undefined;
 }

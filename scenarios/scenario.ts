@@ -140,7 +140,19 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
 
 export const defaultSettle = seconds(10);
 
-export const scenario = (value: Scenario): Scenario => value;
+const defaults = {
+  question: "",
+  source: "",
+  claims: [],
+  faults: [],
+  seeds: { first: 1, count: 100 },
+};
+
+/** A scenario in which the fields that have a default may be left out. */
+export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scenario>;
+
+/** Defines a scenario. By default it has no faults and uses seeds 1 to 100. */
+export const scenario = (value: ScenarioInput): Scenario => ({ ...defaults, ...value });
 
 /** Must hold on every seed. */
 export const holds = (property: Property): Expectation => ({

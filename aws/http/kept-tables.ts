@@ -49,7 +49,9 @@ function parsed(line: string, where: string): Part {
   try {
     return JSON.parse(line) as Part;
   } catch {
-    throw new RangeError(`${where} is damaged: expected a table or an item as JSON`);
+    throw new RangeError(
+      `${where} is damaged: expected a table or an item as JSON; repair the file or move it out of the folder`,
+    );
   }
 }
 

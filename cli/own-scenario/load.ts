@@ -5,13 +5,10 @@ import { createRequire } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { prepare } from "../../scenarios/runner/prepare.ts";
-import type { Scenario } from "../../scenarios/scenario.ts";
+import { type Scenario, scenario } from "../../scenarios/scenario.ts";
 import { UsageError } from "../usage-error.ts";
 import { mistakeIn, ownMistake } from "./mistake.ts";
 import { whyNoScenario } from "./why-no-scenario.ts";
-
-/** What a file may leave out. */
-const usual = { question: "", source: "", claims: [], faults: [], seeds: { first: 1, count: 100 } };
 
 /**
  * The scenario that a file exports by default. It goes by the path that was given, so that commands which
@@ -21,7 +18,7 @@ const usual = { question: "", source: "", claims: [], faults: [], seeds: { first
  */
 export async function loadOwn(directory: string, path: string): Promise<Scenario> {
   const module = await importOwn(directory, path);
-  const exported = { ...usual, ...(exportedBy(module) as Scenario) };
+  const exported = scenario(exportedBy(module) as Scenario);
   const reason = whyNoScenario(exported, module);
   if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
   return { ...validateOwn(directory, path, () => exported), name: path };
@@ -30,9 +27,9 @@ export async function loadOwn(directory: string, path: string): Promise<Scenario
 /** Builds and deploys a scenario, and reports any error as an error in the user's file. */
 export function validateOwn(directory: string, path: string, build: () => Scenario): Scenario {
   try {
-    const scenario = build();
-    prepare(scenario, { seed: scenario.seeds.first, changes: {} });
-    return scenario;
+    const built = build();
+    prepare(built, { seed: built.seeds.first, changes: {} });
+    return built;
   } catch (error) {
     throw new UsageError(ownMistake(error, directory) ?? `${path}: ${(error as Error).message}`);
   }

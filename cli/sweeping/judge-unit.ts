@@ -39,7 +39,9 @@ export async function judgeUnit(task: Task): Promise<SeedLine> {
     const line = seedLine(run.recording.result, coverage ? run.reached : undefined);
     return faults === undefined ? line : { ...line, faults };
   } catch (error) {
-    return crashLine(unit, ownMistake(error, directory ?? "") ?? error);
+    const userError = ownMistake(error, directory ?? "");
+    if (userError === undefined) return crashLine(unit, error);
+    return { ...crashLine(unit, userError), inUserCode: true };
   }
 }
 

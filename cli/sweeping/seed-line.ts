@@ -42,6 +42,8 @@ export interface SeedLine extends Unit {
   readonly faults?: readonly FaultSpec[];
   /** The run failed by a mistake of ours: the error, in one line. */
   readonly crash?: string;
+  /** True if the exception came from the user's scenario or protocol. */
+  readonly inUserCode?: boolean;
 }
 
 export interface Sometimes extends Place {
@@ -153,6 +155,7 @@ const lineParts = objectOf({
   sometimes: v.exactOptional(listOf(objectOf({ ...place, met: flag }))),
   faults: v.exactOptional(v.custom<readonly FaultSpec[]>(isSchedule, "a list of faults")),
   crash: v.exactOptional(text),
+  inUserCode: v.exactOptional(flag),
 });
 
 /**

@@ -8,6 +8,7 @@ import {
 import type { Verdict } from "../../properties/property.ts";
 import { worst } from "../../scenarios/runner/judge.ts";
 import { counted } from "../../sim/parts/counted.ts";
+import { type ExitCode, exitCode } from "../exit-code.ts";
 import { type FailureShare, failureShare } from "../failure-share.ts";
 import { type Coverage, coverageOf } from "./coverage.ts";
 import { type Group, groupsOf } from "./groups.ts";
@@ -24,6 +25,8 @@ export interface Summary {
   readonly broken: number;
   readonly unknown: number;
   readonly crashed: number;
+  /** How many of the crashes came from the user's scenario or protocol. Absent if none did. */
+  readonly crashedInUserCode?: number;
   /** 95 % confidence: of all seeds, the share on which a check breaks. */
   readonly failureShare: FailureShare;
   readonly events: number;
@@ -50,7 +53,8 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
   const groups = groupsOf(plan, lines);
   const idle = idleIn(lines);
   const counts = countOf(lines);
-  const crashed = lines.filter(({ crash }) => crash !== undefined).length;
+  const crashes = lines.flatMap(({ crash }) => crash ?? []);
+  const crashedInUserCode = lines.filter(({ inUserCode }) => inUserCode).length;
   const totals = new EvidenceTotals();
   for (const line of lines) if (line.evidence !== undefined) totals.add(line.evidence);
   const evidence = totals.summarize();
@@ -58,10 +62,11 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
   const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
   return {
     verdict: empty === undefined ? verdict : "unknown",
-    sentence: empty ?? sentenceOf(counts, idle),
+    sentence: empty ?? sentenceOf(counts, idle, crashes),
     planned: sizeOf(plan),
     ...counts,
-    crashed,
+    crashed: crashes.length,
+    ...(crashedInUserCode > 0 && { crashedInUserCode }),
     events: lines.reduce((sum, { events }) => sum + events, 0),
     ...(evidence.runs > 0 && { evidence }),
     scenarios: plan.scenarios.map((scenario) => ({
@@ -72,6 +77,11 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
     ...(plan.coverage ? { coverage: coverageOf(lines) } : {}),
     idle,
   };
+}
+
+export function sweepExitCode({ verdict, crashed, crashedInUserCode = 0 }: Summary): ExitCode {
+  if (crashed > crashedInUserCode) return exitCode.crash;
+  return crashed > 0 ? exitCode.usage : exitCode[verdict];
 }
 
 type Counts = Omit<ScenarioCount, "scenario">;
@@ -101,9 +111,15 @@ function idleIn(lines: readonly SeedLine[]): Summary["idle"] {
   return [...idle.values()];
 }
 
-function sentenceOf({ runs, broken, unknown }: Counts, [idle]: Summary["idle"]): string {
+function sentenceOf(
+  { runs, broken, unknown }: Counts,
+  [idle]: Summary["idle"],
+  crashes: readonly string[],
+): string {
   if (runs === 0) return "nothing was run.";
   if (broken > 0) return `a check failed in ${broken} of ${counted(runs, "run")}.`;
+  if (crashes.length > 0)
+    return `${crashes.length} of ${counted(runs, "run")} threw an exception, first ${crashes[0]}`;
   if (unknown > 0) return `a check could not be judged in ${unknown} of ${counted(runs, "run")}.`;
   if (idle !== undefined) {
     return `${idle.property} was expected to fail in ${idle.scenario}, and failed on no seed.`;

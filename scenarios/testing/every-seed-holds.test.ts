@@ -3,7 +3,7 @@ import { replicasConverge } from "../../properties/dynamodb/finals/replicas-conv
 import { outageAtMost } from "../../properties/histories/outage-at-most.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../leader-crash.ts";
-import { breaks, holds, reached, type Scenario } from "../scenario.ts";
+import { breaks, holds, reached, type Scenario, scenario } from "../scenario.ts";
 import { dynamodb } from "../systems/dynamodb.ts";
 import { BrokenPromise } from "./broken-promise.ts";
 import { everySeedHolds } from "./every-seed-holds.ts";
@@ -78,4 +78,13 @@ test("under random faults the history is still checked", (t) => {
   const [result] = everySeedHolds(brief, { seeds: 1, weather: 5 });
   t.true(result!.cases[0]!.properties.some(({ kind }) => kind === "history"));
   t.true(ms(1) < result!.virtualTime);
+});
+
+test("a scenario without faults or seeds runs from seed 1", (t) => {
+  const { faults: _faults, seeds: _seeds, ...required } = brief;
+  const results = everySeedHolds(scenario(required), { seeds: 2 });
+  t.deepEqual(
+    results.map(({ seed }) => seed),
+    [1, 2],
+  );
 });

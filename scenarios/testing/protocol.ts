@@ -67,6 +67,8 @@ function read(system: string, table: Settings, changes: Readonly<Record<string, 
   const entries = Object.entries(changes).map(([name, text]) => {
     const setting = Object.hasOwn(table, name) ? table[name] : undefined;
     if (setting === undefined) {
+      if (name === "bug")
+        throw new RangeError(`unknown bug "${text}": ${system} has no injected bugs`);
       const names = Object.keys(table);
       const hint =
         names.length === 0 ? `${system} has none` : `did you mean ${closest(name, names)}?`;

@@ -64,5 +64,8 @@ function unknown(what: string, name: string, names: readonly string[]): RangeErr
   const byDistance = [...names].sort(
     (left, right) => distance(name, left) - distance(name, right) || (left < right ? -1 : 1),
   );
-  return new RangeError(`unknown ${what} "${name}": did you mean ${byDistance[0]}?`);
+  const [nearest] = byDistance;
+  if (nearest === undefined)
+    return new RangeError(`unknown ${what} "${name}": this system has none`);
+  return new RangeError(`unknown ${what} "${name}": did you mean ${nearest}?`);
 }

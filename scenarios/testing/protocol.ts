@@ -1,6 +1,7 @@
 import { closest } from "fastest-levenshtein";
 import type { Guarantee } from "../../properties/guarantee.ts";
-import { wholeDeployment } from "../../properties/model-checker/whole-deployment.ts";
+import { clientEnvironment } from "../../properties/model-checker/client-environment.ts";
+import type { SmallGroup } from "../../properties/system-checks.ts";
 import {
   type SystemChecks,
   type SystemUnderTest,
@@ -32,6 +33,13 @@ export interface Protocol<Table extends Settings> {
   /** What clients know of it: its names of consistency, and more. Default: strong and eventual reads. */
   readonly driver?: Driver;
 }
+
+/** By default, `explore` covers every role, with clients at the deployment's entry addresses. */
+const wholeDeployment: SmallGroup & { readonly isWholeDeployment: true } = {
+  isWholeDeployment: true,
+  hasMember: () => true,
+  environment: clientEnvironment,
+};
 
 /** A protocol as a system that scenarios can run, with its settings read and shown. */
 export function protocol<Table extends Settings = Record<never, never>>(

@@ -54,17 +54,25 @@ function askPeers<Record extends Entry>(context: Context<Record>): void {
   effects.setTimer("ask", askTimeout, askTimeout);
 }
 
+/** `member` has shown that it does not lead. Its node's beats would hide that from a follower that relies on them. */
+export function dropDelegationTo<Record extends Entry>(
+  { state, at, effects, protocol }: Context<Record>,
+  member: Address,
+): void {
+  if (member !== state.leader || state.delegated === undefined) return;
+  protocol.delegation?.takeBack(state, at, effects);
+  state.leader = undefined;
+  armDetection(state, effects);
+}
+
 /** Healthy: this member leads, or has heard a leader lately, whoever it is by now. */
 export function onAskLeaderHealth<Record extends Entry>(
-  { state, at, effects, protocol }: Context<Record>,
+  context: Context<Record>,
   from: Address,
 ): void {
-  if (from === state.leader && state.delegated !== undefined) {
-    // It handed over, and its successor never heard of it: its machine's beats say nothing of this.
-    protocol.delegation?.takeBack(state, at, effects);
-    state.leader = undefined;
-    armDetection(state, effects);
-  }
+  const { state, at, effects } = context;
+  // A leader asks this after a handover that its successor never received.
+  dropDelegationTo(context, from);
   const silence = between(state.heard, at);
   const hears = state.leader !== undefined && silence < state.setup.config.detection;
   const left = state.delegated !== undefined;

@@ -11,6 +11,7 @@ import type { Ballot } from "../ballot.ts";
 import { commit, sendCommitNotice } from "./commit.ts";
 import type { Context } from "./context.ts";
 import {
+  dropDelegationTo,
   onAskLeaderHealth,
   onAskTimeout,
   onDetect,
@@ -59,6 +60,8 @@ export function onGroupMessage<Record extends Entry>(
     case "hand-over":
       return onHandOver(context, message);
     case "recover":
+      // A heartbeat sent before the disk was lost can arrive after the restart and renew the delegation.
+      dropDelegationTo(context, from);
       return onRecover(context.state, from, context.effects);
     case "recover-answer":
       return onRecoverAnswer(context.state, from, message, context.effects);

@@ -31,3 +31,13 @@ test("who lost its disk asks all others, and copies from the leader of the highe
   t.like(state, { leader: c, committed: 2, matched: 3, durable: 0 });
   t.deepEqual(recordsBetween(state.log, 1, 9), copy.records);
 });
+
+test("a follower stops relying on node heartbeats when its leader asks to recover", (t) => {
+  const { state, does } = member();
+  Object.assign(state, { leader: b, promised: 65, delegated: 65 });
+  does((context) => onGroupMessage(context, c, { kind: "recover" }));
+  t.is(state.leader, b);
+  const { sent } = does((context) => onGroupMessage(context, b, { kind: "recover" }));
+  t.is(state.leader, undefined);
+  t.deepEqual(sent, [{ to: b, ...answer(65) }]);
+});

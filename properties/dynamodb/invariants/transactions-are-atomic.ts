@@ -73,8 +73,9 @@ export const transactionsAreAtomic: Invariant = {
     const whyNotEnd = (place: string, part: PreparedPart, last: number): string | undefined => {
       checked += 1;
       const seen = seenOf(part.stamp);
-      if (last > part.stamp) seen.overtaken.add(place);
-      else if (last !== part.stamp) seen.released.add(place);
+      // With `olderTransactionsPass`, a late copy of a prepare can make an item wait again after its commit.
+      if (last > part.stamp && !seen.written.has(place)) seen.overtaken.add(place);
+      if (last < part.stamp) seen.released.add(place);
       const [written] = seen.written;
       const [released] = seen.released;
       if (written === undefined || released === undefined) return undefined;

@@ -5,6 +5,7 @@ import { itemsMatchTheLog } from "./detailed-invariants/items-match-the-log.ts";
 import { leasesAreGranted } from "./detailed-invariants/leases-are-granted.ts";
 import { onlyLeadersCommit } from "./detailed-invariants/only-leaders-commit.ts";
 import { quorumReadsRespectLeases } from "./detailed-invariants/quorum-reads-respect-leases.ts";
+import { readTransactionsAreValidated } from "./detailed-invariants/read-transactions-are-validated.ts";
 import { readsMatchTheItems } from "./detailed-invariants/reads-match-the-items.ts";
 import { recordsFollowTheirPredecessors } from "./detailed-invariants/records-follow-their-predecessors.ts";
 import { replicatedWritesAreCommitted } from "./detailed-invariants/replicated-writes-are-committed.ts";
@@ -28,6 +29,7 @@ export const detailedInvariants: readonly Invariant[] = [
   readsMatchTheItems,
   quorumReadsRespectLeases,
   transactionsReleaseItems,
+  readTransactionsAreValidated,
   writesFollowReaders,
   versionsNeverRegress,
   backfillsAreComplete,

@@ -1,0 +1,87 @@
+import type { Done, TransactGet } from "../../../sim/client/operation.ts";
+import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
+import type { Invariant } from "../../property.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** A coordinator's read of one item. Times count the steps of coordinators. */
+interface ItemRead {
+  readonly coordinator: string;
+  readonly table: string | undefined;
+  readonly key: string;
+  readonly sent: number;
+  response?: { readonly received: number; readonly version: number | undefined };
+}
+
+/**
+ * A history shows a missing validation only if writes to several items fit between the reads of one round. This check
+ * needs just one concurrent write. Timestamped reads take a single round, and `writes-follow-readers` checks them.
+ */
+export const readTransactionsAreValidated: Invariant = {
+  kind: "invariant",
+  name: "read-transactions-are-validated",
+  statement:
+    "A two-phase read transaction returns only versions that it read both before and after one common moment.",
+  source: "ATC '23, §3.4",
+  watches: [transactionCoordinator],
+  concerns: (first) => !first.by(transactionCoordinator)!.who.state.setup.config.readsInOneRound,
+  onOccasion: true,
+  watch() {
+    const transactions = new Map<number, { items: TransactGet["items"]; began: number }>();
+    const reads = new Map<number, ItemRead>();
+    let now = 0;
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(transactionCoordinator)!;
+      now += 1;
+      if (event?.kind === "message") {
+        const { message } = event;
+        if (message.kind === "transact-get" && !transactions.has(message.request))
+          transactions.set(message.request, { items: message.items, began: now });
+        if (message.kind === "done") {
+          const read = reads.get(message.request);
+          if (read !== undefined) read.response ??= { received: now, version: message.version };
+        }
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send") continue;
+        const { message } = effect;
+        if (message.kind === "read-part") {
+          const { request, table, key } = message;
+          reads.set(request, { coordinator: who.address, table, key, sent: now });
+        }
+        if (message.kind !== "done") continue;
+        const transaction = transactions.get(message.request);
+        if (transaction === undefined || transaction.items.length < 2) continue;
+        count();
+        const ownReads = [...reads.values()].filter(
+          ({ coordinator, sent }) => coordinator === who.address && sent >= transaction.began,
+        );
+        const key = findUnvalidatedKey(transaction.items, message, ownReads);
+        if (key !== undefined)
+          return `${who.address} completed read transaction r${message.request} without validating its version of ${JSON.stringify(key)}`;
+      }
+      return undefined;
+    });
+  },
+};
+
+/** A version is known to be current from the first response that shows it until the last request that finds it. */
+function findUnvalidatedKey(
+  items: TransactGet["items"],
+  { parts }: Done,
+  reads: readonly ItemRead[],
+): string | undefined {
+  const intervals = items.map(({ table = "", key, sort }, index) => {
+    const name = itemKey(key, sort);
+    let [from, until] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+    for (const { response, ...read } of reads) {
+      if (read.table !== table || read.key !== name) continue;
+      if (response === undefined || response.version !== parts?.[index]?.version) continue;
+      from = Math.min(from, response.received);
+      until = Math.max(until, read.sent);
+    }
+    return { name, from, until };
+  });
+  const moment = Math.max(...intervals.map(({ from }) => from));
+  return intervals.find(({ until }) => until < moment)?.name;
+}

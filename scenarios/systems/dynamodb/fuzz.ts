@@ -9,6 +9,7 @@ import { drawCapacityRun } from "./fuzz/capacity-run.ts";
 import { drawGroupRun } from "./fuzz/group-run.ts";
 import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs.ts";
 import { drawTableRun } from "./fuzz/table-run.ts";
+import { drawTransactionRun } from "./fuzz/transaction-run.ts";
 
 const weights: readonly (readonly [FuzzGenerator, number])[] = [
   [drawTableRun, 10],
@@ -16,6 +17,7 @@ const weights: readonly (readonly [FuzzGenerator, number])[] = [
   [drawCapacityRun, 4],
   [drawGlobalTableRun, 2],
   [drawStrongTableRun, 2],
+  [drawTransactionRun, 2],
 ];
 
 const generators = weights.flatMap(([generator, weight]) =>

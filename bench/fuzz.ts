@@ -14,13 +14,20 @@ import { fuzzGenerators } from "../scenarios/fuzz/databases.ts";
 
 const cpuSecondsPerBug = 30;
 
-const reportCpu = `data:text/javascript,process.on("exit", () => {
-  const { user, system } = process.cpuUsage();
-  console.error("cpu", (user + system) / 1e6);
-})`;
+/** Reports CPU time on exit, and makes `--time` count CPU time, so a busy machine gives the same result. */
+const useCpuClock = `data:text/javascript,
+const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e3;
+const start = Date.now();
+globalThis.Date = class extends Date {
+  constructor(...given) {
+    if (given.length === 0) super(start + cpuMs());
+    else super(...given);
+  }
+};
+process.on("exit", () => console.error("cpu", cpuMs() / 1e3));`;
 
 function measure(words: readonly string[]): { readonly output: string; readonly cpu: number } {
-  const { stdout, stderr } = spawnSync(process.execPath, ["--import", reportCpu, ...words], {
+  const { stdout, stderr } = spawnSync(process.execPath, ["--import", useCpuClock, ...words], {
     encoding: "utf8",
   });
   const cpu = /^cpu (\S+)$/m.exec(stderr)?.[1];

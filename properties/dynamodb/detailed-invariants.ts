@@ -1,6 +1,8 @@
 import type { Invariant } from "../property.ts";
+import { acknowledgedRecordsWereReceived } from "./detailed-invariants/acknowledged-records-were-received.ts";
 import { backfillsAreComplete } from "./detailed-invariants/backfills-are-complete.ts";
 import { consumersKeepOrder } from "./detailed-invariants/consumers-keep-order.ts";
+import { indexWritesStayPending } from "./detailed-invariants/index-writes-stay-pending.ts";
 import { itemsMatchTheLog } from "./detailed-invariants/items-match-the-log.ts";
 import { leasesAreGranted } from "./detailed-invariants/leases-are-granted.ts";
 import { onlyLeadersCommit } from "./detailed-invariants/only-leaders-commit.ts";
@@ -22,6 +24,7 @@ import { writesFollowReaders } from "./detailed-invariants/writes-follow-readers
  */
 export const detailedInvariants: readonly Invariant[] = [
   votesAreValid,
+  acknowledgedRecordsWereReceived,
   leasesAreGranted,
   onlyLeadersCommit,
   recordsFollowTheirPredecessors,
@@ -33,6 +36,7 @@ export const detailedInvariants: readonly Invariant[] = [
   writesFollowReaders,
   versionsNeverRegress,
   backfillsAreComplete,
+  indexWritesStayPending,
   replicatedWritesAreCommitted,
   streamImagesMatch,
   consumersKeepOrder,

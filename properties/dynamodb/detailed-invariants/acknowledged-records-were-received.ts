@@ -1,0 +1,45 @@
+import { ballotText } from "../../../sim/parts/ballot.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import type { Invariant } from "../../property.ts";
+import { countingWatcher } from "./counting-watcher.ts";
+
+/** A record of an earlier leader usually equals the new leader's, so comparing the two logs seldom finds this bug. */
+export const acknowledgedRecordsWereReceived: Invariant = {
+  kind: "invariant",
+  name: "acknowledged-records-were-received",
+  statement:
+    "A follower acknowledges an uncommitted position only after it has received that position in the same ballot.",
+  source: "Lamport 2001, §2.2 (an acceptor accepts a proposal for one ballot)",
+  watches: [replica],
+  onOccasion: true,
+  watch() {
+    const lastReceived = new Map<string, number>();
+    return countingWatcher((step, count) => {
+      const { who, event, effects } = step.by(replica)!;
+      const { address, state } = who;
+      const receive = (ballot: number, lsn: number): void => {
+        const key = `${address} ${ballot}`;
+        lastReceived.set(key, Math.max(lastReceived.get(key) ?? 0, lsn));
+      };
+      if (event?.kind === "message") {
+        const { message } = event;
+        if (message.kind === "append")
+          receive(message.ballot, message.previous + message.records.length);
+        // A snapshot replaces the whole log.
+        if (message.kind === "copy" || message.kind === "join" || message.kind === "join-part")
+          receive(state.promised, state.log.last);
+      }
+      for (const effect of effects) {
+        if (effect.kind !== "send") continue;
+        const { message } = effect;
+        if (message.kind !== "append-ack" && message.kind !== "heartbeat-ack") continue;
+        const { ballot, upTo } = message;
+        if (upTo <= state.committed) continue;
+        count();
+        if (upTo > (lastReceived.get(`${address} ${ballot}`) ?? 0))
+          return `${address} acknowledged position ${upTo}, which it had not received in ballot ${ballotText(ballot)}`;
+      }
+      return undefined;
+    });
+  },
+};

@@ -1,0 +1,54 @@
+import test from "ava";
+import { acknowledgedRecordsWereReceived } from "../../../../properties/dynamodb/detailed-invariants/acknowledged-records-were-received.ts";
+import { indexWritesStayPending } from "../../../../properties/dynamodb/detailed-invariants/index-writes-stay-pending.ts";
+import type { ReplicaView } from "../../../../properties/dynamodb/groups/replication-groups.ts";
+import type { Invariant, Step } from "../../../../properties/property.ts";
+import { checksOf, underTest } from "../../../../properties/system-checks.ts";
+import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
+import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { fuzzScenario } from "../../../fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../../run.ts";
+import { drawDynamodbRun } from "../fuzz.ts";
+
+type Move = { who: ReplicaView; effects: unknown };
+
+/** The verdicts of an invariant on a run with a GSI, and on the same run with each step altered. */
+function checkBothWays(invariant: Invariant, alter: (move: Move) => object) {
+  const altered: Invariant = {
+    ...invariant,
+    name: "altered",
+    watch(world) {
+      const watcher = invariant.watch(world);
+      const after = (step: Step) =>
+        watcher.after({ by: () => alter(step.by(replica)!) } as unknown as Step);
+      return Object.create(watcher, { after: { value: after } });
+    },
+  };
+  const scenario = fuzzScenario("dynamodb", (random) => {
+    const run = drawDynamodbRun(random);
+    const checks = { ...checksOf(run.system), invariants: [invariant, altered] };
+    return { ...run, system: underTest(run.system, checks, dynamodbDriver) };
+  });
+  const { result } = runScenario(scenario, {
+    seed: 7,
+    changes: {},
+    mode: "fast",
+    record: false,
+  }).recording;
+  return [invariant, altered].map(
+    ({ name }) => result.cases[0]!.properties.find((each) => each.name === name)?.verdict,
+  );
+}
+
+test("acknowledging a record that was never received is a violation", (t) => {
+  const hideEvent = ({ who, effects }: Move) => ({ who, effects });
+  t.deepEqual(checkBothWays(acknowledgedRecordsWereReceived, hideEvent), ["holds", "broken"]);
+});
+
+test("a GSI write that is in flight but no longer pending is a violation", (t) => {
+  const clearPending = ({ who: { address, state } }: Move) => {
+    const feeds = state.propagating?.feeds.map((feed) => ({ ...feed, open: new Map() }));
+    return { who: { address, state: { propagating: feeds && { ...state.propagating, feeds } } } };
+  };
+  t.deepEqual(checkBothWays(indexWritesStayPending, clearPending), ["holds", "broken"]);
+});

@@ -29,7 +29,14 @@ function settledUpTo(members: Members): number {
   let lsn: number = log.last;
   while (lsn >= log.first && recordAt(log, lsn)!.at > at - onItsWayFor) lsn -= 1;
   const last = recordAt(log, lsn);
-  return last === undefined ? Number.POSITIVE_INFINITY : timeOf(last);
+  if (last !== undefined) return timeOf(last);
+  // The whole oplog is recent, so trimmed entries may be recent too. Members that keep up may still be applying them.
+  const applied = members
+    .filter(({ state }) => !state.spec.isArbiter)
+    .map(({ state }) => (state.log.last >= log.first - 1 ? state.applied : undefined));
+  return applied.every((each) => each !== undefined)
+    ? Math.min(...applied)
+    : Number.POSITIVE_INFINITY;
 }
 
 /** By document: its value and its write, as each member that has data shows them. */

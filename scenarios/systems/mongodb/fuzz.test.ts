@@ -14,6 +14,8 @@ import {
   listFailures,
   runExplicit,
 } from "../../fuzz/explicit-run.test-helper.ts";
+import { fuzzScenario } from "../../fuzz/fuzz-scenario.ts";
+import { simulate } from "../../testing/simulate.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 
@@ -106,4 +108,12 @@ test("a member resyncs if the others have lost entries before its commit point",
   });
   t.deepEqual(listFailures(result), []);
   t.like(findCheck(result, "mongodb-members-converge"), { verdict: "holds" });
+});
+
+test("members that are still applying a migration have converged, even if the oplog is short", (t) => {
+  const { cases } = simulate(fuzzScenario("mongodb", drawMongodbRun), { seed: 2672 });
+  t.like(
+    cases[0]!.properties.find(({ name }) => name === "mongodb-members-converge"),
+    { verdict: "holds" },
+  );
 });

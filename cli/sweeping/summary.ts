@@ -58,11 +58,19 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
   const totals = new EvidenceTotals();
   for (const line of lines) if (line.evidence !== undefined) totals.add(line.evidence);
   const evidence = totals.summarize();
-  const verdict = verdictOf(lines, idle.length > 0);
+  const blocked = listBlockedRuns(lines);
+  const verdict = verdictOf(
+    lines.filter((line) => !blocked.includes(line)),
+    idle.length > 0,
+  );
   const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
   return {
     verdict: empty === undefined ? verdict : "unknown",
-    sentence: empty ?? sentenceOf(counts, idle, crashes),
+    sentence:
+      empty ??
+      (verdict === "holds" && blocked.length > 0
+        ? `no check failed in any of ${counted(lines.length, "run")}; faults left nothing to check in ${blocked.length}.`
+        : sentenceOf(counts, idle, crashes)),
     planned: sizeOf(plan),
     ...counts,
     crashed: crashes.length,
@@ -82,6 +90,24 @@ export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
 export function sweepExitCode({ verdict, crashed, crashedInUserCode = 0 }: Summary): ExitCode {
   if (crashed > crashedInUserCode) return exitCode.crash;
   return crashed > 0 ? exitCode.usage : exitCode[verdict];
+}
+
+/**
+ * Random faults occasionally stop a system before it does anything. Such a run is unknown, but it does not decide
+ * the verdict of a search in which at least 99% of the scenario's runs were checked.
+ */
+function listBlockedRuns(lines: readonly SeedLine[]): readonly SeedLine[] {
+  const blocked = lines.filter(
+    ({ verdict, unknown, evidence }) =>
+      verdict === "unknown" &&
+      (evidence?.faults ?? 0) > 0 &&
+      unknown.length > 0 &&
+      unknown.every(({ property }) => property === "system-checked"),
+  );
+  const count = (among: readonly SeedLine[], scenario: string): number =>
+    among.filter((line) => line.scenario === scenario).length;
+  const scenarios = [...new Set(blocked.map(({ scenario }) => scenario))];
+  return scenarios.every((name) => 100 * count(blocked, name) <= count(lines, name)) ? blocked : [];
 }
 
 type Counts = Omit<ScenarioCount, "scenario">;

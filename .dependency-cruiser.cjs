@@ -8,7 +8,7 @@ const only = (name, from, allowed, instead, but = tests) => ({
   comment: instead,
   severity: "error",
   from: { path: from, pathNot: [tests, but] },
-  to: { path: "^(sim|scenarios|properties|reports|aws|cli|bench)/", pathNot: allowed },
+  to: { path: "^(sim|scenarios|properties|reports|aws|api|cli|bench)/", pathNot: allowed },
 });
 
 module.exports = {
@@ -24,7 +24,7 @@ module.exports = {
       "^sim/parts/",
       [
         "^sim/parts/",
-        "^sim/kernel/(time|assert|distribution|distribution-figures)\\.ts$",
+        "^sim/kernel/(time|assert|random/distribution(-statistics)?)\\.ts$",
         "^sim/client/(operation|item-key)\\.ts$",
       ],
       "Parts have no events and no effects: pass plain values and requests in.",
@@ -62,7 +62,7 @@ module.exports = {
       [
         "^sim/systems/",
         "^sim/parts/",
-        "^sim/kernel/(role|time|assert|system|topology|distribution)\\.ts$",
+        "^sim/kernel/(role|time|assert|system|topology|random/distribution)\\.ts$",
         "^sim/client/(operation|describe|facts|driver|retry-policy)\\.ts$",
       ],
       "Write what the protocol wants as an effect; the kernel interprets it.",
@@ -79,7 +79,7 @@ module.exports = {
       severity: "error",
       from: {
         path: "^properties/",
-        pathNot: [tests, `^properties/(${systems})/`, "^properties/always-on\\.ts$"],
+        pathNot: [tests, `^properties/(${systems})/`],
       },
       to: { path: `^(sim/systems|properties/(${systems}))/` },
     },
@@ -98,8 +98,8 @@ module.exports = {
       comment: "Ask the contract: properties/system-checks.ts.",
       severity: "error",
       from: {
-        path: "^scenarios/(runner|shrinking|guided-search|testing|bug-search|model-checker|step-scripts)/",
-        pathNot: [tests, "/api\\.ts$"],
+        path: "^scenarios/engine/",
+        pathNot: [tests, "^scenarios/engine/fuzz/"],
       },
       to: { path: `^(sim/systems|scenarios/systems|properties/(${systems}))/` },
     },
@@ -121,10 +121,10 @@ module.exports = {
     ),
     {
       name: "scenarios-leave-the-kernel-alone",
-      comment: "Only scenarios/run.ts and its folder know how a simulation is built.",
+      comment: "Only scenarios/engine/ knows how a simulation is built.",
       severity: "error",
-      from: { path: "^scenarios/[^/]+\\.ts$", pathNot: [tests, "^scenarios/(run|scenario)\\.ts$"] },
-      to: { path: "^sim/kernel/", pathNot: "^sim/kernel/(time|distribution)\\.ts$" },
+      from: { path: "^scenarios/catalog/", pathNot: tests },
+      to: { path: "^sim/kernel/", pathNot: "^sim/kernel/(time|random/distribution)\\.ts$" },
     },
     only(
       "reports-draw-results",
@@ -133,7 +133,7 @@ module.exports = {
         "^reports/",
         "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text)\\.ts$",
         "^sim/client/(history|operation|outage|waits)\\.ts$",
-        "^sim/kernel/(time|trace)\\.ts$",
+        "^sim/kernel/(time|trace/trace)\\.ts$",
         "^sim/parts/condition\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
@@ -144,6 +144,13 @@ module.exports = {
       ["^aws/", "^sim/", "^properties/", "^scenarios/", "^reports/"],
       "The API asks the simulation; cli starts it.",
     ),
+    {
+      name: "api-is-only-for-users",
+      comment: "Import the present name from the file that declares it.",
+      severity: "error",
+      from: { pathNot: [tests, "^api/"] },
+      to: { path: "^api/" },
+    },
     {
       name: "no-circles",
       comment:

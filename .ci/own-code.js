@@ -4,7 +4,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
-import { everySeedPasses } from "../dist/aws/api.js";
+import { everySeedPasses } from "../dist/api/aws.js";
 
 const orders = {
   TableName: "orders",

@@ -6,7 +6,7 @@ import { type RegisterCall, register } from "../properties/linearizability/model
 import { several } from "../properties/linearizability/models/several.ts";
 import { type Part, partOf, type Timed } from "../properties/linearizability/part.ts";
 import { checkText } from "../properties/stored/check-text.ts";
-import { type RandomStream, streamsOf } from "../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../sim/kernel/random/random.ts";
 import { type Benchmark, type Effort, type Figure, scaled } from "./benchmark.ts";
 import { cpuSecondsOf, inTurns, median } from "./measure.ts";
 

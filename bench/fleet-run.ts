@@ -1,12 +1,12 @@
 /** A fleet with one table under an even load, seed 1: what the benchmarks of scale run. */
 
-import { prepare } from "../scenarios/runner/prepare.ts";
-import { worldOf } from "../scenarios/runner/world-of.ts";
-import { scenario } from "../scenarios/scenario.ts";
+import { prepare } from "../scenarios/engine/runner/prepare.ts";
+import { worldOf } from "../scenarios/engine/runner/world-of.ts";
+import { scenario } from "../scenarios/engine/scenario.ts";
 import { fleet } from "../scenarios/systems/dynamodb.ts";
-import { poisson } from "../sim/client/arrivals.ts";
-import { uniformKeys } from "../sim/client/keys.ts";
-import { type Load, openLoop } from "../sim/client/workload.ts";
+import { poisson } from "../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../sim/client/workload/keys.ts";
+import { type Load, openLoop } from "../sim/client/workload/workload.ts";
 import { createSimulation, type Simulation } from "../sim/kernel/simulation.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import type { Config } from "../sim/systems/dynamodb/config.ts";

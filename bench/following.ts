@@ -3,7 +3,7 @@
  * what a change weighs that an index has not taken yet: the log has it already, so not much.
  */
 
-import { prefixed, uniformKeys } from "../sim/client/keys.ts";
+import { prefixed, uniformKeys } from "../sim/client/workload/keys.ts";
 import { at, seconds } from "../sim/kernel/time.ts";
 import { replica } from "../sim/systems/dynamodb/replication-group/replica.ts";
 import type { TableSpec } from "../sim/systems/dynamodb/tables.ts";

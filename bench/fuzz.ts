@@ -7,10 +7,10 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { bugsOf } from "../cli/bug-catalogues.ts";
+import { bugsOf } from "../cli/commands/bugs/bug-catalogs.ts";
+import type { Summary } from "../cli/commands/sweep/summary.ts";
 import { didYouMean } from "../cli/nearest.ts";
-import type { Summary } from "../cli/sweeping/summary.ts";
-import { fuzzGenerators } from "../scenarios/fuzz/databases.ts";
+import { fuzzGenerators } from "../scenarios/engine/fuzz/databases.ts";
 
 const cpuSecondsPerBug = 30;
 

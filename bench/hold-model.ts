@@ -3,9 +3,9 @@
  * before. The kernel's queue beside a bare heap, on the same delays; both must pop the same order.
  */
 
-import { exponential, sampler } from "../sim/kernel/distribution.ts";
 import { EventQueue } from "../sim/kernel/event-queue.ts";
-import { streamsOf } from "../sim/kernel/random.ts";
+import { exponential, sampler } from "../sim/kernel/random/distribution.ts";
+import { streamsOf } from "../sim/kernel/random/random.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { BareHeap } from "./bare-heap.ts";
 import { type Benchmark, type Effort, type Figure, referenceHolds, scaled } from "./benchmark.ts";

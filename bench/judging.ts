@@ -3,7 +3,7 @@
 import { linearizable } from "../properties/histories/linearizable.ts";
 import { linearizableInTheLog } from "../properties/histories/linearizable-in-the-log.ts";
 import { renderReport } from "../reports/page.ts";
-import { runScenario } from "../scenarios/run.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
 import { seconds } from "../sim/kernel/time.ts";
 import { type Benchmark, scaled } from "./benchmark.ts";
 import { healthyDayFor } from "./healthy-run.ts";

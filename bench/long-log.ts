@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { exitCode } from "../cli/exit-code.ts";
-import { streamsOf } from "../sim/kernel/random.ts";
+import { streamsOf } from "../sim/kernel/random/random.ts";
 import { type Benchmark, type Effort, type Figure, scaled } from "./benchmark.ts";
 
 const requests = 10_000_000;
@@ -55,7 +55,7 @@ function replayed(usual: number, effort: Effort): Taken {
     writeLog(log, scaled(usual * effort.share, effort));
     return run([
       "run",
-      "a-recorded-day",
+      "request-log-replay",
       "--seed",
       "1",
       "--workload",

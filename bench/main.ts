@@ -5,7 +5,7 @@
 
 import { parseArgs } from "node:util";
 import { didYouMean } from "../cli/nearest.ts";
-import { paintFor, widthOf } from "../cli/terminal.ts";
+import { paintFor, widthOf } from "../cli/terminal/terminal.ts";
 import type { Benchmark, Figure } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { measuredApart } from "./measured-apart.ts";

@@ -1,7 +1,7 @@
 /** Figures as a table for people, and as one JSON document for programs. */
 
 import { availableParallelism, cpus, loadavg } from "node:os";
-import { fields, type Paint, table } from "../cli/terminal.ts";
+import { fields, type Paint, table } from "../cli/terminal/terminal.ts";
 import { plainText } from "../properties/number-text.ts";
 import { type Figure, type Goal, isReached, referenceHolds } from "./benchmark.ts";
 

@@ -1,7 +1,7 @@
 /** Judges seeds as a sweep does, in a process of its own, and prints what that took: what `sweep.ts` starts. */
 
-import type { Unit } from "../cli/sweeping/plan.ts";
-import { judgesHere } from "../cli/sweeping/pool.ts";
+import type { Unit } from "../cli/commands/sweep/plan.ts";
+import { judgesHere } from "../cli/commands/sweep/pool.ts";
 import type { Taken } from "./sweep.ts";
 
 const [runs, jobs] = process.argv.slice(2).map(Number) as [number, number];
@@ -9,7 +9,7 @@ const units = Array.from(
   { length: runs },
   (_, index): Unit => ({ scenario: "leader-crash", seed: index + 1 }),
 );
-const scenarios = new URL("../scenarios/", import.meta.url);
+const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const started = process.hrtime.bigint();
 let events = 0;
 const judges = await judgesHere({ scenarios }, { changes: {}, for: "2s" }, jobs);

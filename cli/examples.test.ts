@@ -5,7 +5,7 @@ import { desk } from "./commands.test-helper.ts";
 import { typeAll } from "./examples.test-helper.ts";
 
 const withScenarios = (t: ExecutionContext) =>
-  desk(t).with({ scenarios: new URL("../scenarios/", import.meta.url) });
+  desk(t).with({ scenarios: new URL("../scenarios/catalog/", import.meta.url) });
 
 for (const words of [
   [],

@@ -3,14 +3,14 @@
 import test from "ava";
 import { checkOwn } from "../properties/stored/check-text.ts";
 import { isOwnByLine, readOwnHistory } from "../properties/stored/own-history.ts";
-import leaderCrash from "../scenarios/leader-crash.ts";
-import { runScenario } from "../scenarios/run.ts";
+import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
 import { scratchInMemory } from "../sim/kernel/scratch.test-helper.ts";
-import { elle } from "./exporting/elle.ts";
-import { exported } from "./exporting/exported-lines.ts";
-import { jepsenEdn } from "./exporting/jepsen-edn.ts";
-import { porcupine } from "./exporting/porcupine.ts";
-import { historyLines } from "./history-lines.ts";
+import { elle } from "./commands/export/elle.ts";
+import { exported } from "./commands/export/exported-lines.ts";
+import { jepsenEdn } from "./commands/export/jepsen-edn.ts";
+import { porcupine } from "./commands/export/porcupine.ts";
+import { historyLines } from "./run-store/history-lines.ts";
 
 const { recording } = runScenario(leaderCrash, {
   ...{ seed: 7, changes: {}, mode: "fast", record: true },

@@ -3,14 +3,14 @@
 
 import { randomInt } from "node:crypto";
 import { main } from "./program.ts";
-import { screenOf } from "./screen.ts";
+import { screenOf } from "./terminal/screen.ts";
 
 process.exitCode = await main(process.argv.slice(2), {
   out: screenOf(process.stdout),
   err: screenOf(process.stderr),
   environment: process.env,
   directory: process.cwd(),
-  scenarios: new URL("../scenarios/", import.meta.url),
+  scenarios: new URL("../scenarios/catalog/", import.meta.url),
   now: () => new Date(),
   drawSeed: () => randomInt(2 ** 32),
   askedToEnd,

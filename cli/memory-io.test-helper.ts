@@ -24,7 +24,7 @@ export function memoryIo(
     out: screen("out"),
     err: screen("err"),
     environment: {},
-    scenarios: new URL("../scenarios/", import.meta.url),
+    scenarios: new URL("../scenarios/catalog/", import.meta.url),
     now: () => new Date("2026-01-01T00:00:00Z"),
     drawSeed: () => 7,
     askedToEnd: () => new Promise(() => {}),

@@ -1,14 +1,14 @@
 import { CommanderError } from "commander";
+import { listedScenarios } from "./catalog/scenario-index.ts";
+import { ownMistake } from "./catalog/user-scenario/mistake.ts";
+import { isFile } from "./catalog/user-scenario/path.ts";
 import { command, examples } from "./command.ts";
 import { commands } from "./commands.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 import { didYouMean } from "./nearest.ts";
 import { OwnCrash } from "./own-crash.ts";
-import { ownMistake } from "./own-scenario/mistake.ts";
-import { isFile } from "./own-scenario/path.ts";
-import { printable, withoutPasswords } from "./printable.ts";
-import { listedScenarios } from "./scenario-index.ts";
+import { printable, withoutPasswords } from "./terminal/printable.ts";
 import { isSystemError, systemReason, UsageError } from "./usage-error.ts";
 import { formatVersion, readVersion } from "./version.ts";
 

@@ -8,15 +8,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { filmFile } from "../reports/film/film-file.ts";
-import leaderZoneOutage from "../scenarios/leader-zone-outage.ts";
-import { runScenario } from "../scenarios/run.ts";
-import { allScenarios } from "./catalogue.ts";
+import leaderZoneOutage from "../scenarios/catalog/partitions/leader-zone-outage.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
+import { allScenarios } from "./catalog/catalog.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
 import { settingsPage } from "./settings-page.test-helper.ts";
 
 const root = new URL("../", import.meta.url);
-const scenarios = new URL("scenarios/", root);
+const scenarios = new URL("scenarios/catalog/", root);
 
 test.serial("every command of the README does what it says [long]", async (t) => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-readme-"));

@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { bugs } from "../sim/systems/dynamodb/bugs.ts";
-import { findScenario } from "./catalogue.ts";
-import { parseScenarioFile } from "./shrinking/read-scenario-file.ts";
-import { replayScenario } from "./shrinking/replay-scenario.ts";
+import { findScenario } from "./catalog/catalog.ts";
+import { parseScenarioFile } from "./commands/shrink/read-scenario-file.ts";
+import { replayScenario } from "./commands/shrink/replay-scenario.ts";
 
-const scenarios = new URL("../scenarios/", import.meta.url);
+const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 const folder = new URL("regressions/", scenarios);
 const files = readdirSync(folder).filter((name) => name.endsWith(".json"));
 

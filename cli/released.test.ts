@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
 import { desk } from "./commands.test-helper.ts";
-import { parseRunFile } from "./run-file.ts";
+import { parseRunFile } from "./run-store/run-file.ts";
 
 const path = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
 

@@ -1,10 +1,10 @@
 /** The page that lists every published load and every setting, as the code has them. */
 
-import { shownClientSettings } from "../scenarios/runner/client-settings.ts";
-import { prepare } from "../scenarios/runner/prepare.ts";
-import type { Scenario } from "../scenarios/scenario.ts";
-import { presets } from "../sim/client/presets.ts";
+import { shownClientSettings } from "../scenarios/engine/runner/client-settings.ts";
+import { prepare } from "../scenarios/engine/runner/prepare.ts";
+import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { clientSettings } from "../sim/client/settings.ts";
+import { presets } from "../sim/client/workload/presets.ts";
 import { defaults, type SettingShown, shownSettings } from "../sim/parts/setting.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {

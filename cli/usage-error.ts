@@ -1,4 +1,4 @@
-import { printable } from "./printable.ts";
+import { printable } from "./terminal/printable.ts";
 
 /**
  * Something the user gave is wrong. The message is one sentence: what was given, what was expected,

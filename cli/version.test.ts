@@ -1,5 +1,5 @@
 import test from "ava";
-import { version } from "../scenarios/runner/version.ts";
+import { version } from "../scenarios/engine/runner/version.ts";
 import { formatVersion, readVersion } from "./version.ts";
 
 test("results are signed with the version of the package", (t) => {

@@ -1,7 +1,7 @@
 /** The guarantees that a system declares. The runner checks them in every run, whatever the scenario expects. */
 
 import type { History } from "../sim/client/history.ts";
-import type { Workload } from "../sim/client/workload.ts";
+import type { Workload } from "../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../sim/faults/schedule.ts";
 import type { Duration } from "../sim/kernel/time.ts";
 import type { MachineSpec } from "../sim/kernel/topology.ts";

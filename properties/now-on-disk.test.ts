@@ -1,6 +1,6 @@
 import test from "ava";
-import arbiter from "../scenarios/an-arbiter-in-place-of-a-copy.ts";
-import { runScenario } from "../scenarios/run.ts";
+import arbiter from "../scenarios/catalog/failover/mongodb-arbiter.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
 
 test("what a disk had finished as its machine crashed counts once that is back [long]", (t) => {
   // A secondary crashes with a write in its journal that it has told nobody of; the primary gives that one more copy.

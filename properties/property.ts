@@ -107,7 +107,7 @@ export interface Measure {
   readonly unit: string;
 }
 
-/** A case's numbers by name; see `measures.ts`. */
+/** A case's numbers by name; see `metrics/measures.ts`. */
 export type Measures = Readonly<Record<string, Measure>>;
 
 /** Judged on the numbers of a case, and on those of the scenario's earlier cases, by their names. */

@@ -111,7 +111,7 @@ export interface CaseResult {
   readonly properties: readonly PropertyResult[];
   /** Absent in results stored by version 0.1.0. */
   readonly evidence?: RunEvidence;
-  /** Keys in a fixed order; see `properties/measures.ts` for the list. */
+  /** Keys in a fixed order; see `properties/metrics/measures.ts` for the list. */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
   readonly settings: readonly SettingUsed[];

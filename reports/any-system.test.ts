@@ -1,8 +1,8 @@
 import test from "ava";
 import { acknowledgedWritesSurvive } from "../properties/histories/acknowledged-writes-survive.ts";
-import leaderCrash from "../scenarios/leader-crash.ts";
-import { runScenario } from "../scenarios/run.ts";
-import { holds, type Scenario, scenario } from "../scenarios/scenario.ts";
+import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
+import { holds, type Scenario, scenario } from "../scenarios/engine/scenario.ts";
 import { dynamo } from "../scenarios/systems/dynamo.ts";
 import { singleCopy } from "../scenarios/systems/single-copy.ts";
 import { crash } from "../sim/faults/crash.ts";

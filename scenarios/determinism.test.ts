@@ -5,17 +5,17 @@ import { fileURLToPath } from "node:url";
 import test from "ava";
 import { loaderArguments } from "../scripts/node-arguments.ts";
 import { seconds } from "../sim/kernel/time.ts";
-import anyWeather from "./any-weather.ts";
-import clockDrift from "./clock-drift-against-a-lease.ts";
-import grayFailure from "./gray-failure-of-a-leader.ts";
-import healthyDay from "./healthy-day.ts";
-import leaderCrash from "./leader-crash.ts";
-import leaderZoneOutage from "./leader-zone-outage.ts";
-import minorityCut from "./minority-cut.ts";
-import rollingDeployment from "./rolling-deployment.ts";
-import { runScenario } from "./run.ts";
-import type { Scenario } from "./scenario.ts";
-import wipedReplica from "./wiped-replica.ts";
+import clockDrift from "./catalog/consistency/clock-drift-against-a-lease.ts";
+import healthyDay from "./catalog/cost/healthy-day.ts";
+import grayFailure from "./catalog/failover/gray-failure-of-a-leader.ts";
+import leaderCrash from "./catalog/failover/leader-crash.ts";
+import anyWeather from "./catalog/general/random-faults.ts";
+import rollingDeployment from "./catalog/operations/rolling-deployment.ts";
+import wipedReplica from "./catalog/operations/wiped-replica.ts";
+import leaderZoneOutage from "./catalog/partitions/leader-zone-outage.ts";
+import minorityCut from "./catalog/partitions/network-partition.ts";
+import { runScenario } from "./engine/run.ts";
+import type { Scenario } from "./engine/scenario.ts";
 
 const all = [
   anyWeather,

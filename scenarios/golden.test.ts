@@ -7,9 +7,9 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import type { CaseResult } from "../properties/result.ts";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
-import { scenarioNames } from "./baselines/scenario-names.test-helper.ts";
-import { runScenario } from "./run.ts";
-import type { Scenario } from "./scenario.ts";
+import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
+import { runScenario } from "./engine/run.ts";
+import type { Scenario } from "./engine/scenario.ts";
 
 const here = new URL("./", import.meta.url);
 
@@ -93,7 +93,7 @@ for (const name of scenarioNames) {
   test.serial(
     `${name} gives its stored fingerprints and numbers, and its name is its file's${isLong(name) ? " [long]" : ""}`,
     async (t) => {
-      const module: { default: Scenario } = await import(`./${name}.ts`);
+      const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
       const scenario = module.default;
       t.is(scenario.name, name);
       const text = `${golden(scenario)}\n`;

@@ -10,18 +10,18 @@ import { root, toCompiledUrl } from "./paths.js";
 /** Tests, benchmarks and build scripts are not part of the product. */
 const developmentFiles = [
   /\.test(-helper)?\.ts$/,
-  /^(bench|scripts|cli\/fixtures|cli\/released)\//,
-  /^cli\/(count-catches|write-exports|write-index|site\/(bundle|write)-playground)\.ts$/,
+  /^(bench|scripts|cli\/fixtures)\//,
+  /^(cli\/catalog\/write-index|api\/compat\/released-entry-points)\.ts$/,
 ];
 
 /** These cannot run with Node alone. The long tier tests them. */
 const needOtherPrograms = new Set([
-  "cli/site/playground-worker.ts",
-  "cli/sweeping/redis/bench.ts",
-  "cli/sweeping/redis/exchange.ts",
-  "cli/sweeping/redis/hand-out.ts",
-  "cli/sweeping/redis/open-sweeps.ts",
-  "cli/sweeping/redis/work.ts",
+  "cli/commands/site/playground-worker.ts",
+  "cli/commands/sweep/redis/bench.ts",
+  "cli/commands/sweep/redis/exchange.ts",
+  "cli/commands/sweep/redis/hand-out.ts",
+  "cli/commands/sweep/redis/open-sweeps.ts",
+  "cli/commands/sweep/redis/work.ts",
 ]);
 
 const coverage = new URL("coverage/", root);

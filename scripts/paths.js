@@ -10,6 +10,7 @@ export const sourceFolders = [
   "properties",
   "reports",
   "aws",
+  "api",
   "cli",
   "bench",
   "scripts",

@@ -14,7 +14,7 @@ import { output, root } from "./paths.js";
 
 /** A file joins the first batch that matches. Slow batches start first, so the cores finish together. */
 const batches = Object.entries({
-  scenarios: /^scenarios\/[^/]+$/,
+  scenarios: /^scenarios\/([^/]+$|catalog\/)/,
   cli: /^cli\//,
   runner: /^scenarios\//,
   sim: /^sim\//,

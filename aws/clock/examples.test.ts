@@ -4,7 +4,7 @@ import { copyFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { consumer } from "../../scenarios/testing/consumer.test-helper.ts";
+import { consumer } from "../../scenarios/engine/testing/consumer.test-helper.ts";
 
 const examples = fileURLToPath(new URL("../../docs/your-own-code/", import.meta.url));
 const files = readdirSync(examples).filter((name) => name.endsWith(".js"));

@@ -1,7 +1,7 @@
 import test from "ava";
 import { crash } from "../../sim/faults/crash.ts";
-import { canonicalText } from "../../sim/kernel/canonical-text.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
+import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import { loadBalancer } from "../../sim/systems/dynamodb/request-path/load-balancer.ts";
 import { requestRouter } from "../../sim/systems/dynamodb/request-path/request-router.ts";

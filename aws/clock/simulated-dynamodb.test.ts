@@ -7,7 +7,7 @@ import {
   waitUntilTableExists,
 } from "@aws-sdk/client-dynamodb";
 import test from "ava";
-import { everySeedPasses, simulatedDynamoDB } from "../api.ts";
+import { everySeedPasses, simulatedDynamoDB } from "../../api/aws.ts";
 
 const orders: CreateTableCommandInput = {
   TableName: "orders",

@@ -4,7 +4,7 @@ import { drawSchedule } from "../../properties/generators/fault-schedule.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type FaultSpec, faultOf } from "../../sim/faults/schedule.ts";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { type Duration, minutes, toMs } from "../../sim/kernel/time.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";

@@ -9,7 +9,7 @@ import { cut } from "../../sim/faults/cut.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { slowLink } from "../../sim/faults/slow-link.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, us } from "../../sim/kernel/time.ts";
 import { zones } from "./open-region.ts";
 

@@ -13,7 +13,7 @@ import type { History } from "../../sim/client/history.ts";
 import type { Response } from "../../sim/client/operation.ts";
 import { type FaultSpec, faultOf } from "../../sim/faults/schedule.ts";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import { createSimulation, type Simulation } from "../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";

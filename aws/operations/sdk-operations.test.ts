@@ -1,7 +1,7 @@
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
 import test from "ava";
-import { everySeedPasses } from "../api.ts";
+import { everySeedPasses } from "../../api/aws.ts";
 
 const TableName = "orders";
 const table = {

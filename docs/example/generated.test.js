@@ -10,7 +10,7 @@ import {
   seconds,
   simulate,
 } from "quorate";
-import minorityCut from "quorate/scenarios/minority-cut";
+import minorityCut from "quorate/scenarios/network-partition";
 
 const anything = generatedScenarios({
   system: dynamodb(),

@@ -1,6 +1,6 @@
 /**
  * The names that a run's coverage is made of: one word for the sort, then what it was. They name what the
- * protocol did, not lines of code: in `any-weather` new ones still appear after a hundred runs.
+ * protocol did, not lines of code: in `random-faults` new ones still appear after a hundred runs.
  */
 
 type Sort = "move" | "group" | "mark";

@@ -1,4 +1,4 @@
-import { capacityFigures } from "../capacity-figures.ts";
+import { capacityFigures } from "../metrics/capacity-figures.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { activePlanExists } from "./invariants/active-plan-exists.ts";
 import { dnsMeasures } from "./measures.ts";

@@ -1,7 +1,7 @@
 /** Dynamo's guarantees for a whole run. It offers neither linearizability nor isolation. */
 
-import { incrementsOf } from "../../sim/client/mix.ts";
-import { isRecorded, type Workload } from "../../sim/client/workload.ts";
+import { incrementsOf } from "../../sim/client/workload/mix.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { counted } from "../../sim/parts/counted.ts";
 import { explainDiskBacklog } from "../disk-backlog.ts";
 import type { Guarantee } from "../guarantee.ts";

@@ -3,7 +3,7 @@
 import { entriesOf } from "../../sim/parts/ordered-map.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import { waitingParts } from "../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
 import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import { entryOf, isLedger } from "../../sim/systems/dynamodb/transactions/ledger.ts";
 import { destroyedBy } from "../generators/fault-atlas.ts";

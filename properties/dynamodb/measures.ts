@@ -1,7 +1,7 @@
 /** Figures of DynamoDB that marks and answers tell: elections, capacity, indexes and transactions. */
 
-import { capacityFigures } from "../capacity-figures.ts";
-import { measuresOf as measuresOfAny, type Observed } from "../measures.ts";
+import { capacityFigures } from "../metrics/capacity-figures.ts";
+import { measuresOf as measuresOfAny, type Observed } from "../metrics/measures.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { RunSeen } from "../system-checks.ts";
 import { batchFigures } from "./batch-measures.ts";
@@ -32,7 +32,7 @@ export function dynamodbMeasures({ history, marks }: Told): Measures {
   };
 }
 
-export type { Observed } from "../measures.ts";
+export type { Observed } from "../metrics/measures.ts";
 
 /** @deprecated What `quorate/properties/measures` gave when every run was one of DynamoDB. */
 export const measuresOf = (observed: Observed & Told): Measures => ({

@@ -1,10 +1,10 @@
 import test from "ava";
-import { scenario } from "../../scenarios/scenario.ts";
+import { scenario } from "../../scenarios/engine/scenario.ts";
+import { simulate } from "../../scenarios/engine/testing/simulate.ts";
 import { dynamodb } from "../../scenarios/systems/dynamodb.ts";
-import { simulate } from "../../scenarios/testing/simulate.ts";
-import { poisson } from "../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../sim/client/keys.ts";
-import { openLoop } from "../../sim/client/workload.ts";
+import { poisson } from "../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { openLoop } from "../../sim/client/workload/workload.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { region } from "../../sim/systems/dynamodb/hardware.ts";
 

@@ -1,7 +1,7 @@
 /** Numbers of transactions: how many, how long, and how many came to nothing because of others. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { latencies } from "../latencies.ts";
+import { latencies } from "../metrics/latencies.ts";
 import type { Measure } from "../result.ts";
 
 /** Nothing for a load without transactions. */

@@ -11,7 +11,7 @@ import { pause } from "../../sim/faults/pause.ts";
 import { restart } from "../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Spell } from "../../sim/faults/spell.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import type { Timing } from "../timing.ts";
 import { oneIn, pick, shuffled, wholeFrom } from "./draw.ts";

@@ -20,7 +20,7 @@ import { tornWrite } from "../../sim/faults/torn-write.ts";
 import { wipe } from "../../sim/faults/wipe.ts";
 import { zoneOutage } from "../../sim/faults/zone-outage.ts";
 import { assertNever } from "../../sim/kernel/assert.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { eitherWay, lengthFrom, oneIn, pick, shareUpTo, wholeFrom } from "./draw.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { drawPriorities } from "./draw-priorities.ts";
 

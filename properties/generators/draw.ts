@@ -1,6 +1,6 @@
 /** Small draws that generators are made of. */
 
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 
 /** A whole number from `min` to `max`, both included. */

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { endOf, type FaultSpec, healedAt } from "../../sim/faults/schedule.ts";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import {
   destroys,

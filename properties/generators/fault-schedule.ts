@@ -1,5 +1,5 @@
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { drawDenseFaults, type FaultContext } from "./dense-faults.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { lasting } from "./fault-parameters.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";

@@ -2,7 +2,7 @@
 
 import type { Between, Place } from "../../sim/faults/field.ts";
 import type { Kind } from "../../sim/faults/shapes.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
 import { oneIn, pick, shuffled, wholeFrom } from "./draw.ts";
 

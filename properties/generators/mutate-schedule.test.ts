@@ -2,7 +2,7 @@ import test from "ava";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import { type FaultSpec, healedAt } from "../../sim/faults/schedule.ts";
 import { refuseUnknownTargets } from "../../sim/faults/unknown-targets.ts";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { lastCopyAtRisk, widestParting, world } from "./fault-atlas.test-helper.ts";
 import { drawSchedule } from "./fault-schedule.ts";

@@ -1,7 +1,7 @@
 /** Schedules like one that there is: a few faults added, left out, moved, or changed. */
 
 import { endOf, type FaultSpec } from "../../sim/faults/schedule.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { defaultTiming, type Timing } from "../timing.ts";
 import { oneIn, pick, shortLengthFrom } from "./draw.ts";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import type { Call } from "../../sim/client/call.ts";
 import type { ItemKey } from "../../sim/client/item-key.ts";
-import type { MixKind } from "../../sim/client/mix.ts";
 import type { Consistency } from "../../sim/client/operation.ts";
+import type { MixKind } from "../../sim/client/workload/mix.ts";
 
 /** Kinds of requests, by the names that a workload's mix has for them. */
 export type OperationClass = Exclude<

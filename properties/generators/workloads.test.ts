@@ -1,6 +1,6 @@
 import test from "ava";
 import fc from "fast-check";
-import type { RecordedWorkload } from "../../sim/client/workload.ts";
+import type { RecordedWorkload } from "../../sim/client/workload/workload.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { singleItemClasses } from "./operations.ts";
 import { drawnWorkloads, writtenWorkload, writtenWorkloads } from "./workloads.ts";

@@ -1,10 +1,14 @@
 /** Loads as fast-check arbitraries: requests written down one by one, or drawn while a run goes on. */
 
 import fc from "fast-check";
-import { poisson } from "../../sim/client/arrivals.ts";
-import { zipf } from "../../sim/client/keys.ts";
-import { type DrawnWorkload, openLoop, type RecordedWorkload } from "../../sim/client/workload.ts";
-import { type WrittenRequest, writtenLog } from "../../sim/client/written-log.ts";
+import { type WrittenRequest, writtenLog } from "../../sim/client/request-log/written-log.ts";
+import { poisson } from "../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../sim/client/workload/keys.ts";
+import {
+  type DrawnWorkload,
+  openLoop,
+  type RecordedWorkload,
+} from "../../sim/client/workload/workload.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import {
   type OperationClass,

@@ -6,7 +6,7 @@
 import test from "ava";
 import type { History, Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { HistoryProperty } from "../property.ts";
 import { stalenessCurves } from "../staleness/curves.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { isLinearizable } from "./brute-force.ts";
 import { check } from "./check.ts";
 import { illegal } from "./model.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
 import { isLinearizable } from "./brute-force.ts";
 import { check } from "./check.ts";
 import { type RegisterCall, register } from "./models/register.ts";

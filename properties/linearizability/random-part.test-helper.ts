@@ -5,7 +5,7 @@
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { type Condition, satisfies, type Value } from "../../sim/parts/condition.ts";
 import { type Part, partOf } from "./part.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
 import { satisfies, type Value } from "../../sim/parts/condition.ts";
 import { judgedInTheLog } from "../histories/linearizable-in-the-log.ts";
 import { isLinearizable } from "../linearizability/brute-force.ts";

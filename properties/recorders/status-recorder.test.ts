@@ -1,6 +1,6 @@
 import test from "ava";
-import minorityCut from "../../scenarios/minority-cut.ts";
-import { runScenario } from "../../scenarios/run.ts";
+import minorityCut from "../../scenarios/catalog/partitions/network-partition.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import type { StatusInterval } from "../result.ts";
 
 const record = (changes: Record<string, string>) => {

@@ -4,7 +4,7 @@
  */
 
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../sim/kernel/random/random.ts";
 import { play } from "../../sim/systems/relational/schedule.test-helper.ts";
 import type { Config } from "../../sim/systems/relational/settings.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";

@@ -1,7 +1,7 @@
 /** What only a relational database has: promotions, commits that are thrown away, waits for locks. */
 
 import { server } from "../../sim/systems/relational/server.ts";
-import { quantiles } from "../latencies.ts";
+import { quantiles } from "../metrics/latencies.ts";
 import type { Measure } from "../property.ts";
 import type { Recorder } from "../system-checks.ts";
 import { readAcknowledged } from "./acknowledged.ts";

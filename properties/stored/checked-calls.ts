@@ -1,4 +1,4 @@
-import { checkListAppend } from "../transactions/list-append.ts";
+import { checkListAppend } from "../transactions/list-append/list-append.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import { type ModelName, modelFor } from "./chosen-model.ts";
 import { FormatError } from "./format-error.ts";

@@ -1,8 +1,8 @@
 import test, { type ExecutionContext } from "ava";
-import { streamsOf } from "../../sim/kernel/random.ts";
+import { streamsOf } from "../../sim/kernel/random/random.ts";
 import { modelsOf, type SmallHistory } from "./brute-force.ts";
 import { checkKnownVersions } from "./known-versions.ts";
-import { checkListAppend } from "./list-append.ts";
+import { checkListAppend } from "./list-append/list-append.ts";
 import { type Drawn, drawTransactions } from "./random-transactions.test-helper.ts";
 import { checkRegisters } from "./registers.ts";
 import {

@@ -1,7 +1,7 @@
-import type { CycleSearch } from "./cycles.ts";
-import { type Digraph, process, wr } from "./dependency-graph.ts";
 import type { Footprints } from "./footprints.ts";
 import { missedOf } from "./fractured-reads.ts";
+import type { CycleSearch } from "./graph/cycles.ts";
+import { type Digraph, process, wr } from "./graph/dependency-graph.ts";
 import type { Missed } from "./missed.ts";
 import { stepOf } from "./words.ts";
 

@@ -1,9 +1,17 @@
 import type { Allowance } from "../linearizability/budget.ts";
 import type { Anomalies } from "./anomalies.ts";
 import { addCausalWriters, hasRoomForClocks } from "./causal-clocks.ts";
-import { componentsOf, cyclicComponents } from "./components.ts";
-import { shortestCycle } from "./cycle-search.ts";
-import { cutOut, Dependencies, type Digraph, data, process, wr, ww } from "./dependency-graph.ts";
+import { componentsOf, cyclicComponents } from "./graph/components.ts";
+import { shortestCycle } from "./graph/cycle-search.ts";
+import {
+  cutOut,
+  Dependencies,
+  type Digraph,
+  data,
+  process,
+  wr,
+  ww,
+} from "./graph/dependency-graph.ts";
 import type { RegisterIndex } from "./register-index.ts";
 import { addSeenWriters, type Precede } from "./seen-writers.ts";
 import type { Anomaly, AnomalyName, CycleStep } from "./transaction-history.ts";

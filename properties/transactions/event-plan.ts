@@ -1,4 +1,4 @@
-import { Dependencies, process, wr } from "./dependency-graph.ts";
+import { Dependencies, process, wr } from "./graph/dependency-graph.ts";
 import { addRealtimeOrder } from "./order-edges.ts";
 import type { RegisterIndex } from "./register-index.ts";
 

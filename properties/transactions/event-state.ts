@@ -1,5 +1,5 @@
-import type { Digraph } from "./dependency-graph.ts";
 import { beginning, type EventPlan } from "./event-plan.ts";
+import type { Digraph } from "./graph/dependency-graph.ts";
 
 /** How far an order has come: what each key holds, and who may come next. */
 export class EventState {

@@ -1,4 +1,4 @@
-import { type Dependencies, through } from "./dependency-graph.ts";
+import { type Dependencies, through } from "./graph/dependency-graph.ts";
 
 /**
  * Transactions that wrote a key after some version of it, in an order that nobody knows. Whoever

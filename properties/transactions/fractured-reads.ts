@@ -1,6 +1,6 @@
-import type { CycleSearch } from "./cycles.ts";
-import { type Digraph, wr } from "./dependency-graph.ts";
 import type { Footprints, Place } from "./footprints.ts";
+import type { CycleSearch } from "./graph/cycles.ts";
+import { type Digraph, wr } from "./graph/dependency-graph.ts";
 import type { Missed } from "./missed.ts";
 import { overlaps } from "./order-edges.ts";
 import type { CycleStep, Key } from "./transaction-history.ts";

@@ -1,7 +1,7 @@
 import type { Allowance } from "../linearizability/budget.ts";
 import { type Anomalies, reportOn } from "./anomalies.ts";
-import { addCycles } from "./cycles.ts";
-import { Dependencies, withoutNeighbouringRw } from "./dependency-graph.ts";
+import { addCycles } from "./graph/cycles.ts";
+import { Dependencies, withoutNeighbouringRw } from "./graph/dependency-graph.ts";
 import type { Observed } from "./observed.ts";
 import { addProcessOrder, addRealtimeOrder } from "./order-edges.ts";
 import { snapshotVerdict } from "./snapshot-order.ts";

@@ -1,5 +1,5 @@
-import { type Digraph, through } from "./dependency-graph.ts";
 import type { EventPlan } from "./event-plan.ts";
+import { type Digraph, through } from "./graph/dependency-graph.ts";
 import type { Transaction } from "./transaction-history.ts";
 
 /**

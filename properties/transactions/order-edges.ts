@@ -1,4 +1,4 @@
-import { type Dependencies, process, realtime, through } from "./dependency-graph.ts";
+import { type Dependencies, process, realtime, through } from "./graph/dependency-graph.ts";
 import type { Key, Transaction } from "./transaction-history.ts";
 
 const nobody = -1;

@@ -1,6 +1,6 @@
 /** Draws small histories of transactions, right and wrong ones, in three tellings each. */
 
-import type { RandomStream } from "../../sim/kernel/random.ts";
+import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { SmallHistory } from "./brute-force.ts";
 import type {
   ListHistory,

@@ -1,6 +1,6 @@
 import type { Anomalies } from "./anomalies.ts";
-import { Dependencies, rw, wr } from "./dependency-graph.ts";
 import { Followers } from "./followers.ts";
+import { Dependencies, rw, wr } from "./graph/dependency-graph.ts";
 import { addProcessOrder, addRealtimeOrder } from "./order-edges.ts";
 import { type RegisterIndex, writesTo } from "./register-index.ts";
 import { nameIn } from "./words.ts";

@@ -6,7 +6,7 @@
 import type { Allowance } from "../linearizability/budget.ts";
 import { Anomalies, reportOn } from "./anomalies.ts";
 import { addCommitCycles } from "./commit-order.ts";
-import { addCycles } from "./cycles.ts";
+import { addCycles } from "./graph/cycles.ts";
 import { type RegisterIndex, registerIndexOf } from "./register-index.ts";
 import { addLostUpdates, inferredDependencies, versionsSeen } from "./register-inference.ts";
 import type { RegisterOptions } from "./register-reads.ts";

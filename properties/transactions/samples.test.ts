@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { checkKnownVersions } from "./known-versions.ts";
-import { checkListAppend } from "./list-append.ts";
+import { checkListAppend } from "./list-append/list-append.ts";
 import { readLists, readRegisters } from "./read-transactions.test-helper.ts";
 import { checkRegisters } from "./registers.ts";
 import type { TransactionReport } from "./transaction-history.ts";

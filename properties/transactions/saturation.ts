@@ -1,8 +1,8 @@
 import type { Allowance } from "../linearizability/budget.ts";
-import { Closure } from "./closure.ts";
-import { componentsOf } from "./components.ts";
-import { type Digraph, data, process, realtime, rw, ww } from "./dependency-graph.ts";
 import { beginning, type EventPlan } from "./event-plan.ts";
+import { Closure } from "./graph/closure.ts";
+import { componentsOf } from "./graph/components.ts";
+import { type Digraph, data, process, realtime, rw, ww } from "./graph/dependency-graph.ts";
 
 const all = data | process | realtime;
 

@@ -1,8 +1,9 @@
 import { counted } from "../../sim/parts/counted.ts";
 import type { Allowance } from "../linearizability/budget.ts";
 import type { Anomalies } from "./anomalies.ts";
-import { componentsOf, cyclicComponents } from "./components.ts";
-import { shortestCycle } from "./cycle-search.ts";
+import { type EventPlan, serialPlan, snapshotPlan } from "./event-plan.ts";
+import { componentsOf, cyclicComponents } from "./graph/components.ts";
+import { shortestCycle } from "./graph/cycle-search.ts";
 import {
   cutOut,
   type Digraph,
@@ -12,8 +13,7 @@ import {
   rw,
   through,
   wr,
-} from "./dependency-graph.ts";
-import { type EventPlan, serialPlan, snapshotPlan } from "./event-plan.ts";
+} from "./graph/dependency-graph.ts";
 import { likelyOrder } from "./likely-order.ts";
 import { OrderSearch } from "./order-search.ts";
 import type { RegisterIndex } from "./register-index.ts";

@@ -1,8 +1,8 @@
 import type { Allowance } from "../linearizability/budget.ts";
 import type { Verdict } from "../property.ts";
-import { Closure } from "./closure.ts";
-import { type Components, componentsOf } from "./components.ts";
-import { Dependencies, type Digraph, data, process, ww } from "./dependency-graph.ts";
+import { Closure } from "./graph/closure.ts";
+import { type Components, componentsOf } from "./graph/components.ts";
+import { Dependencies, type Digraph, data, process, ww } from "./graph/dependency-graph.ts";
 
 type Pair = readonly [earlier: number, later: number];
 

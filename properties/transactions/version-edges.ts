@@ -1,5 +1,5 @@
-import { type Dependencies, rw, wr, ww } from "./dependency-graph.ts";
 import { Followers } from "./followers.ts";
+import { type Dependencies, rw, wr, ww } from "./graph/dependency-graph.ts";
 import type { KeyVersions, Observed } from "./observed.ts";
 
 /** The dependencies of Adya (1999) that follow from the order of versions and from what was read. */

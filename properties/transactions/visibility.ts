@@ -1,9 +1,9 @@
 import type { Anomalies } from "./anomalies.ts";
 import { causalViolationOf } from "./causal-past.ts";
-import type { CycleSearch } from "./cycles.ts";
-import type { Digraph } from "./dependency-graph.ts";
 import { type Footprints, footprintsOf } from "./footprints.ts";
 import { fracturedReadsOf } from "./fractured-reads.ts";
+import type { CycleSearch } from "./graph/cycles.ts";
+import type { Digraph } from "./graph/dependency-graph.ts";
 import type { Missed } from "./missed.ts";
 import type { Observed } from "./observed.ts";
 import type { CycleStep } from "./transaction-history.ts";

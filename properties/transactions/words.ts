@@ -1,5 +1,5 @@
-import type { Walk } from "./cycle-search.ts";
-import { type Digraph, process, realtime, rw, through, wr, ww } from "./dependency-graph.ts";
+import type { Walk } from "./graph/cycle-search.ts";
+import { type Digraph, process, realtime, rw, through, wr, ww } from "./graph/dependency-graph.ts";
 import type {
   CycleStep,
   DependencyKind,

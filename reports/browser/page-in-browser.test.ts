@@ -1,11 +1,11 @@
 /** Pages of real runs in a real browser: what people see first, and whether everybody can. */
 
 import test from "ava";
-import leaderCrash from "../../scenarios/leader-crash.ts";
-import minorityCut from "../../scenarios/minority-cut.ts";
-import { runScenario } from "../../scenarios/run.ts";
-import type { Scenario } from "../../scenarios/scenario.ts";
-import { leastRun } from "../../scenarios/shrinking/least-run.ts";
+import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import minorityCut from "../../scenarios/catalog/partitions/network-partition.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { leastRun } from "../../scenarios/engine/shrinking/least-run.ts";
 import { renderReport } from "../page.ts";
 import { sampleOutage } from "../sample-recording.ts";
 import { barriers, openBrowser, openPage } from "./browser.test-helper.ts";

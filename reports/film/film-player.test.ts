@@ -1,6 +1,6 @@
 import test from "ava";
-import leaderCrash from "../../scenarios/leader-crash.ts";
-import { runScenario } from "../../scenarios/run.ts";
+import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import { openBrowser, openPage } from "../browser/browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 

@@ -1,10 +1,10 @@
 import test from "ava";
 import type { Film } from "../../properties/result.ts";
-import indexLag from "../../scenarios/index-lag.ts";
-import leaderCrash from "../../scenarios/leader-crash.ts";
-import leaderZoneOutage from "../../scenarios/leader-zone-outage.ts";
-import { runScenario } from "../../scenarios/run.ts";
-import type { Scenario } from "../../scenarios/scenario.ts";
+import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import indexLag from "../../scenarios/catalog/indexes/index-lag.ts";
+import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-outage.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { escapeMarkup } from "../escape.ts";
 import { filmFile } from "./film-file.ts";
 import { filmSection } from "./film-section.ts";

@@ -70,7 +70,7 @@ function brokenChecks({ failures }: SweepView, { runs }: SweptScenario): string 
 
 const isBroken = ({ result }: FailureKind): boolean => result === "broken";
 
-/** "2 of 9 scenarios broke: leader-crash on 12 of 100 seeds, minority-cut on 1." */
+/** "2 of 9 scenarios broke: leader-crash on 12 of 100 seeds, network-partition on 1." */
 function brokenScenarios(all: readonly SweptScenario[], broken: readonly SweptScenario[]): string {
   const counts = broken
     .map(({ name, runs }) => ({ name, of: runs.length, count: countThat(runs, "broken") }))

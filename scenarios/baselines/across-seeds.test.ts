@@ -6,12 +6,12 @@
 
 import test, { type ExecutionContext } from "ava";
 import type { CaseResult } from "../../properties/result.ts";
-import allAtOnce from "../all-at-once.ts";
-import choosingALevel from "../choosing-a-consistency-level.ts";
-import raisingThroughput from "../raising-a-tables-throughput.ts";
-import type { Scenario } from "../scenario.ts";
-import sixEmptyServers from "../six-empty-servers-of-2019.ts";
-import { simulate } from "../testing/simulate.ts";
+import choosingALevel from "../catalog/consistency/choosing-a-consistency-level.ts";
+import allAtOnce from "../catalog/general/all-at-once.ts";
+import sixEmptyServers from "../catalog/operations/six-empty-servers-of-2019.ts";
+import raisingThroughput from "../catalog/throttling/raising-a-tables-throughput.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { simulate } from "../engine/testing/simulate.ts";
 
 /** Runs one case of a scenario on seeds 1 to `count`. */
 function runSeeds(

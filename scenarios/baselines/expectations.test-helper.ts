@@ -1,5 +1,5 @@
 import type { Property } from "../../properties/property.ts";
-import type { Scenario } from "../scenario.ts";
+import type { Scenario } from "../engine/scenario.ts";
 
 /** One line per expectation, with its case and its limits. */
 export const listExpectations = ({ cases }: Scenario): readonly string[] =>

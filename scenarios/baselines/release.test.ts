@@ -5,7 +5,7 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { version } from "../runner/version.ts";
+import { version } from "../engine/runner/version.ts";
 import { scenarioNames } from "./scenario-names.test-helper.ts";
 
 interface Baseline {
@@ -44,7 +44,7 @@ test("changed fingerprints have a version above that of the last release", (t) =
   t.deepEqual(
     findUnversionedChanges(released, current),
     [],
-    "raise the version in package.json and scenarios/runner/version.ts",
+    "raise the version in package.json and scenarios/engine/runner/version.ts",
   );
   if (process.env.UPDATE_RELEASE === "1") {
     writeFileSync(

@@ -1,8 +1,15 @@
 import { readdirSync } from "node:fs";
+import { basename } from "node:path";
 
-/** Every named scenario, by its file name without the extension. */
-export const scenarioNames: readonly string[] = readdirSync(new URL("../", import.meta.url))
-  .filter(
-    (file) => file.endsWith(".ts") && !/^(run|scenario|claims|topics)\.ts$|\.test\.ts$/.test(file),
-  )
-  .map((file) => file.replace(".ts", ""));
+const catalog = new URL("../catalog/", import.meta.url);
+
+/** The file of every built-in scenario, by name. */
+export const scenarioFiles: ReadonlyMap<string, URL> = new Map(
+  readdirSync(catalog, { recursive: true, encoding: "utf8" })
+    .filter((path) => /^[a-z-]+[/\\][a-z0-9-]+\.ts$/.test(path))
+    .map((path) => [basename(path, ".ts"), new URL(path, catalog)]),
+);
+
+export const scenarioNames: readonly string[] = [...scenarioFiles.keys()].sort((one, other) =>
+  one < other ? -1 : 1,
+);

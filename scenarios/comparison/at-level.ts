@@ -2,7 +2,7 @@
 
 import type { AnyCall } from "../../sim/client/call.ts";
 import type { Driver } from "../../sim/client/driver.ts";
-import type { Script } from "../shrinking/script.ts";
+import type { Script } from "../engine/shrinking/script.ts";
 
 /** What reads and writes ask for; absent: as the scenario has it. */
 export interface Level {

@@ -1,6 +1,6 @@
 /** Whether a scenario's requests and faults mean something to several databases. */
 
-import type { Case, Scenario, Tenant } from "../scenario.ts";
+import type { Case, Scenario, Tenant } from "../engine/scenario.ts";
 import { listedSystems } from "./systems.ts";
 
 /**

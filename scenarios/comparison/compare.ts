@@ -3,12 +3,12 @@
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { type Progress, runScenario } from "../run.ts";
-import { bandsOf } from "../runner/bands.ts";
-import { prepare } from "../runner/prepare.ts";
-import { tool, version } from "../runner/version.ts";
-import type { Scenario } from "../scenario.ts";
-import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
+import { type Progress, runScenario } from "../engine/run.ts";
+import { bandsOf } from "../engine/runner/bands.ts";
+import { prepare } from "../engine/runner/prepare.ts";
+import { tool, version } from "../engine/runner/version.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { atLevel, type Level } from "./at-level.ts";
 import { sameFaults } from "./same-faults.ts";
 import { ownCase, type SharedWorld, sharedWorld } from "./shared-world.ts";

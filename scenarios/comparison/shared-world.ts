@@ -1,14 +1,14 @@
 /** What all systems of a comparison are given: machines, clients, every request, and every fault. */
 
-import { canonicalText } from "../../sim/kernel/canonical-text.ts";
-import { Fingerprint } from "../../sim/kernel/fingerprint.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
-import type { Assembled } from "../runner/assemble.ts";
-import { prepare } from "../runner/prepare.ts";
-import { isSound } from "../runner/under-random-faults.ts";
-import { type Case, defaultSettle, type Scenario } from "../scenario.ts";
-import type { Script, ScriptOperation } from "../shrinking/script.ts";
-import { writeDown } from "../shrinking/write-down.ts";
+import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
+import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
+import { isSound } from "../engine/overrides/under-random-faults.ts";
+import type { Assembled } from "../engine/runner/assemble.ts";
+import { prepare } from "../engine/runner/prepare.ts";
+import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
+import type { Script, ScriptOperation } from "../engine/shrinking/script.ts";
+import { writeDown } from "../engine/shrinking/write-down.ts";
 import { type Cut, cutsOf } from "./cuts.ts";
 
 export interface SharedWorld {

@@ -3,8 +3,8 @@
 import type { TradeOff, TradeOffs } from "../../properties/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import type { Scenario } from "../scenario.ts";
-import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
 import { type CompareOptions, type Contender, compare } from "./compare.ts";
 import { sharedWorld } from "./shared-world.ts";
 import { listedSystems } from "./systems.ts";

@@ -3,12 +3,12 @@
 import type { Check, ComparedSystem } from "../../properties/comparison-result.ts";
 import { linearizable } from "../../properties/histories/linearizable.ts";
 import { lostIncrements } from "../../properties/histories/no-lost-updates.ts";
-import { latencies } from "../../properties/latencies.ts";
+import { latencies } from "../../properties/metrics/latencies.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
-import { bandsOf } from "../runner/bands.ts";
-import type { Case } from "../scenario.ts";
+import { bandsOf } from "../engine/runner/bands.ts";
+import type { Case } from "../engine/scenario.ts";
 import { availability } from "./availability.ts";
 import { divergentKeys, isAnsweredRead, judgeLinearizable, staleReads } from "./consistency.ts";
 import { courseOf } from "./course.ts";

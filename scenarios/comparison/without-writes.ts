@@ -4,7 +4,7 @@ import type { Measures } from "../../properties/property.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Script, ScriptOperation } from "../shrinking/script.ts";
+import type { Script, ScriptOperation } from "../engine/shrinking/script.ts";
 
 /** Whether it changes an item, or several in a transaction. */
 export const isChange = ({ kind }: { readonly kind: ScriptOperation["call"]["kind"] }): boolean =>

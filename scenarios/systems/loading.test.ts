@@ -1,8 +1,8 @@
 /** Who runs one database does not load another: read from the code's own imports. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 import test from "ava";
+import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 
 const scenarios = new URL("../", import.meta.url);
 
@@ -21,7 +21,7 @@ const systemsIn = (files: ReadonlySet<string>): readonly string[] => [
 ];
 
 test("the runner loads no system", (t) => {
-  const files = loadedWith(new URL("run.ts", scenarios));
+  const files = loadedWith(new URL("engine/run.ts", scenarios));
   t.true(files.size > 50);
   t.deepEqual(systemsIn(files), []);
 });
@@ -35,11 +35,9 @@ for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>
 }
 
 test("a scenario loads the systems of its cases alone [long]", async (t) => {
-  const names = readdirSync(fileURLToPath(scenarios)).filter((file) => /^[a-z-]+\.ts$/.test(file));
   let checked = 0;
-  for (const name of names) {
-    const file = new URL(name, scenarios);
-    const ties = [...readFileSync(file, "utf8").matchAll(/"\.\/systems\/([^"/]+)\.ts"/g)];
+  for (const [name, file] of scenarioFiles) {
+    const ties = [...readFileSync(file, "utf8").matchAll(/"\.\.\/\.\.\/systems\/([^"/]+)\.ts"/g)];
     if (ties.length === 0) continue;
     checked += 1;
     t.deepEqual(

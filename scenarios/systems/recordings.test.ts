@@ -1,14 +1,14 @@
 import test from "ava";
 import { desk } from "../../cli/commands.test-helper.ts";
-import { runScenario } from "../run.ts";
-import type { Scenario } from "../scenario.ts";
+import { runScenario } from "../engine/run.ts";
+import type { Scenario } from "../engine/scenario.ts";
 
 const scenarios = new URL("../", import.meta.url);
 
 for (const [system, name, message, status] of [
   ["cassandra", "two-writes-at-one-instant", /ask \w+ /, "serving"],
-  ["mongodb", "a-new-primary-for-mongodb", /batch \d+\.\d+/, "secondary"],
-  ["relational", "a-report-on-a-standby", /received \d+, on disk \d+/, "standby"],
+  ["mongodb", "mongodb-failover", /batch \d+\.\d+/, "secondary"],
+  ["relational", "standby-query-conflicts", /received \d+, on disk \d+/, "standby"],
   ["dns-2025", "dns-outage-of-2025", /newest plan \d+/, "no address"],
   ["metadata-2015", "metadata-storm-of-2015", /: answer \d+/, "serving"],
 ] as const) {

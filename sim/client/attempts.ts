@@ -25,8 +25,8 @@ import { requestOf } from "./request-of.ts";
 import { classOf, earnQuota, spendQuota, waitRange } from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
 import { noteRate, sendInTurn, sendQueued, watchDeadline } from "./sending.ts";
-import { type SetRead, withChange } from "./word-sets.ts";
-import { comparesWithSeen } from "./workload.ts";
+import { type SetRead, withChange } from "./workload/word-sets.ts";
+import { comparesWithSeen } from "./workload/workload.ts";
 
 /** Asks for something new. */
 export function ask(

@@ -10,7 +10,7 @@ import type {
   SortWanted,
   TransactAction,
 } from "./operation.ts";
-import type { SetChange } from "./word-sets.ts";
+import type { SetChange } from "./workload/word-sets.ts";
 
 /**
  * What a workload requires of the item that a write finds. "unchanged" is compare-and-set: the item

@@ -8,13 +8,13 @@ import type { BatchedCall, Call, InteractiveCall, WriteCall } from "./call.ts";
 import type { Driver } from "./driver.ts";
 import type { PartOperation } from "./history.ts";
 import type { ItemKey } from "./item-key.ts";
-import type { KeyState } from "./keys.ts";
 import type { Batch, Request, RequestId, Response, SessionRequest } from "./operation.ts";
 import { type ScriptedIds, takeScriptedId } from "./scripted-ids.ts";
 import type { SendingRate } from "./sending-rate.ts";
 import type { ClientSettings } from "./settings.ts";
-import type { SetRead } from "./word-sets.ts";
-import type { RecordedWorkload, Workload } from "./workload.ts";
+import type { KeyState } from "./workload/keys.ts";
+import type { SetRead } from "./workload/word-sets.ts";
+import type { RecordedWorkload, Workload } from "./workload/workload.ts";
 
 export interface ClientSetup {
   /** From 0; unique among `clients`: all of the run, so that request numbers are. */

@@ -11,14 +11,14 @@ import type { Duration, LocalTime } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/bucket-map.ts";
 import { nextFinalRead, onResponse, onTimeOut, tryOnce } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
-import { firstPlace } from "./choose-item.ts";
 import type { ClientEffects, ClientMessage, ClientSetup, ClientState } from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
-import type { KeyState } from "./keys.ts";
 import { beginLoad, onLoadTimer } from "./load.ts";
 import { sendQueued } from "./sending.ts";
-import { isRecorded } from "./workload.ts";
+import { firstPlace } from "./workload/choose-item.ts";
+import type { KeyState } from "./workload/keys.ts";
+import { isRecorded } from "./workload/workload.ts";
 
 export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   name: "client",

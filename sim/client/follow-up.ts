@@ -7,11 +7,11 @@ import type { LocalTime } from "../kernel/time.ts";
 import { type Call, isPageCall, type WriteCall } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
 import { itemKeyOf } from "./item-key.ts";
-import { keyName } from "./keys.ts";
-import { type MadeItem, noteMade } from "./made-items.ts";
 import { nextOfMove } from "./moving-money.ts";
 import type { Done } from "./operation.ts";
-import { setRead } from "./word-sets.ts";
+import { keyName } from "./workload/keys.ts";
+import { type MadeItem, noteMade } from "./workload/made-items.ts";
+import { setRead } from "./workload/word-sets.ts";
 
 /** What a client asks first: the counter's next number, or what it will add to. */
 export function firstStep(call: Call): Pick<LogicalRequest, "call" | "following"> {

@@ -3,10 +3,10 @@
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { ask } from "./attempts.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
-import { inSegments, nextRequest } from "./next-call.ts";
 import { awaitArrival, picker, thinkAgain } from "./pacing.ts";
-import { callAt, dueAt, entriesFor, entryOf } from "./recorded-load.ts";
-import { isRecorded, type RecordedWorkload } from "./workload.ts";
+import { callAt, dueAt, entriesFor, entryOf } from "./request-log/recorded-load.ts";
+import { inSegments, nextRequest } from "./workload/next-call.ts";
+import { isRecorded, type RecordedWorkload } from "./workload/workload.ts";
 
 export function beginLoad(state: ClientState, at: LocalTime, effects: ClientEffects): void {
   const { workload, loadBegins } = state.setup;

@@ -1,8 +1,8 @@
 /** When a client asks next: timers drawn from the role's own picks. */
 
 import type { Duration, LocalTime } from "../kernel/time.ts";
-import { nextGap, nextThink, type OpenArrivals, rateAt } from "./arrivals.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
+import { nextGap, nextThink, type OpenArrivals, rateAt } from "./workload/arrivals.ts";
 
 /** The source of all that a workload draws: uniform whole numbers in [0, 2^32). */
 export const picker = (effects: ClientEffects) => (): number => effects.pick(0x1_0000_0000);

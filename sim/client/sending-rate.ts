@@ -4,7 +4,7 @@
  * again along a cubic curve (AWS SDKs and tools reference, retry behaviour; the figures are those of the SDKs' code).
  */
 
-import { exp, ln } from "../kernel/exact-math.ts";
+import { exp, ln } from "../kernel/random/exact-math.ts";
 import { type Duration, type LocalTime, seconds, toSeconds } from "../kernel/time.ts";
 
 /** What a client knows of its rate: times in seconds, rates in requests a second. Plain data. */

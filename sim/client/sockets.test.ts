@@ -1,7 +1,7 @@
 import test from "ava";
-import myTable from "../../scenarios/my-table.ts";
-import { runScenario } from "../../scenarios/run.ts";
-import { underToldLoad } from "../../scenarios/runner/under-told-load.ts";
+import myTable from "../../scenarios/catalog/general/my-table.ts";
+import { underToldLoad } from "../../scenarios/engine/overrides/workload-overrides.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import { ms } from "../kernel/time.ts";
 
 /** One client that asks 3,000 times a second, of a table that answers within some 2 ms. */

@@ -4,7 +4,7 @@
  */
 
 import type { Endpoint, FaultActions } from "../kernel/fault.ts";
-import type { RandomStream } from "../kernel/random.ts";
+import type { RandomStream } from "../kernel/random/random.ts";
 import type { Between, Place } from "./field.ts";
 
 export const isAt = (end: Endpoint, places: readonly Place[]): boolean =>

@@ -1,5 +1,5 @@
 import test from "ava";
-import { b, checked, refusal, sender, withList } from "./checked.test-helper.ts";
+import { b, checked, refusal, sender, withList } from "./check-mode/checked.test-helper.ts";
 import type { AnyRole } from "./role.ts";
 import { address, sketch, type Word } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";

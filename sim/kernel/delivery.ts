@@ -1,18 +1,18 @@
 /** What becomes of events that are due: held, void, queued for a processor, or handed to a role. */
 
 import type { EventDispatcher } from "./event-dispatcher.ts";
-import type { Link } from "./link.ts";
-import type { Machine } from "./machine.ts";
-import type { Network } from "./network.ts";
+import type { Link } from "./hardware/link.ts";
+import type { Machine } from "./hardware/machine.ts";
+import type { Network } from "./hardware/network.ts";
+import { serviceOf } from "./hardware/service-time.ts";
 import { due, isCopy, isUnordered } from "./pending-events.ts";
 import { recordKind } from "./record-kind.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
-import { serviceOf } from "./service-time.ts";
 import type { Starter } from "./starter.ts";
 import type { LocalTime, SimTime } from "./time.ts";
-import { noIndex, traced } from "./trace.ts";
+import { noIndex, traced } from "./trace/trace.ts";
 
 export class Delivery {
   private readonly run: Run;

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "./assert.ts";
-import type { Checker } from "./checked.ts";
+import type { Checker } from "./check-mode/checked.ts";
 import { EffectBuffer } from "./effect-buffer.ts";
 import type { Hosts } from "./hosts.ts";
 import type { Interpreter } from "./interpreter.ts";

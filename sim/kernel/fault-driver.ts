@@ -1,10 +1,10 @@
 import type { Fault } from "./fault.ts";
-import type { MachineFaults } from "./machine-faults.ts";
-import type { Network } from "./network.ts";
+import type { MachineFaults } from "./hardware/machine-faults.ts";
+import type { Network } from "./hardware/network.ts";
 import { due } from "./pending-events.ts";
-import type { RandomStream } from "./random.ts";
+import type { RandomStream } from "./random/random.ts";
 import type { Run } from "./run.ts";
-import { noCause, noIndex, traced } from "./trace.ts";
+import { noCause, noIndex, traced } from "./trace/trace.ts";
 
 /** A fault in its run, with the slots of its edges while they are pending. */
 interface Scheduled {

@@ -4,7 +4,7 @@
  * "the leader", so that every system meets the same faults.
  */
 
-import type { RandomStream } from "./random.ts";
+import type { RandomStream } from "./random/random.ts";
 import type { Duration, SimTime } from "./time.ts";
 
 /**

@@ -1,5 +1,4 @@
 import test from "ava";
-import { constant } from "./distribution.ts";
 import {
   g,
   guest,
@@ -9,6 +8,7 @@ import {
   scripted,
   told,
 } from "./hosting.test-helper.ts";
+import { constant } from "./random/distribution.ts";
 import type { Role } from "./role.ts";
 import {
   address,

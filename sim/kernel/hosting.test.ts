@@ -1,12 +1,12 @@
 import test from "ava";
 import { InvariantViolation } from "./assert.ts";
-import { constant } from "./distribution.ts";
 import { g, guest, hosted, hostGuest, scripted, told } from "./hosting.test-helper.ts";
 import type { Step } from "./observer.ts";
+import { constant } from "./random/distribution.ts";
 import type { Role } from "./role.ts";
 import { address, simulate, sketch, type Word } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
-import { recordInWords } from "./trace-text.ts";
+import { recordInWords } from "./trace/trace-text.ts";
 
 const say =
   (kind: string, n?: number) =>

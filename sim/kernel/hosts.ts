@@ -1,12 +1,12 @@
 import { InvariantViolation } from "./assert.ts";
-import type { Network } from "./network.ts";
+import type { Network } from "./hardware/network.ts";
 import { due } from "./pending-events.ts";
 import type { Address, AnyRole, Hosting } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { RoleRegistry } from "./role-registry.ts";
 import type { Run } from "./run.ts";
 import { asSetup } from "./topology.ts";
-import { noIndex, traced } from "./trace.ts";
+import { noIndex, traced } from "./trace/trace.ts";
 
 /** Roles that create others on their own machine, and end them. */
 export class Hosts {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { constant, exponential } from "./distribution.ts";
+import { constant, exponential } from "./random/distribution.ts";
 import { heard, listener, simulate } from "./sketch.test-helper.ts";
 import { at, ms, seconds } from "./time.ts";
 

@@ -1,12 +1,12 @@
 import { assertNever } from "./assert.ts";
 import type { EffectBuffer } from "./effect-buffer.ts";
+import type { Network } from "./hardware/network.ts";
 import type { Hosts } from "./hosts.ts";
-import type { Network } from "./network.ts";
 import { due } from "./pending-events.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Duration } from "./time.ts";
-import { noIndex, traced } from "./trace.ts";
+import { noIndex, traced } from "./trace/trace.ts";
 
 /** Does what a handler asked for, in the order in which it asked. */
 export class Interpreter {

@@ -6,7 +6,7 @@ import type { SimulationOptions } from "./simulation-options.ts";
 import { address, fault, simulate, type WordEffects } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 import { type Placement, place } from "./topology.ts";
-import { recordInWords } from "./trace-text.ts";
+import { recordInWords } from "./trace/trace-text.ts";
 
 const say =
   (to: string, kind: string, n = 0) =>

@@ -1,6 +1,6 @@
 import test from "ava";
 import { scratchInMemory } from "./scratch.test-helper.ts";
-import { Trace } from "./trace.ts";
+import { Trace } from "./trace/trace.ts";
 
 test("a trace that is mostly outside memory has the same records", (t) => {
   const scratch = scratchInMemory(1);

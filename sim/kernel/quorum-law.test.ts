@@ -1,5 +1,5 @@
 import test from "ava";
-import { constant, exponential } from "./distribution.ts";
+import { constant, exponential } from "./random/distribution.ts";
 import { address, simulate, sketch } from "./sketch.test-helper.ts";
 import { at, ms } from "./time.ts";
 

@@ -1,9 +1,9 @@
-import type { Shadow } from "./checked.ts";
-import { DiskLog } from "./disk-log.ts";
-import type { Link } from "./link.ts";
-import type { Machine } from "./machine.ts";
+import type { Shadow } from "./check-mode/checked.ts";
+import { DiskLog } from "./hardware/disk-log.ts";
+import type { Link } from "./hardware/link.ts";
+import type { Machine } from "./hardware/machine.ts";
 import type { RoleView } from "./observer.ts";
-import type { RandomStream } from "./random.ts";
+import type { RandomStream } from "./random/random.ts";
 import type { Address, AnyRole, Survived } from "./role.ts";
 import { RoleInstanceView } from "./role-instance-view.ts";
 import type { Run } from "./run.ts";

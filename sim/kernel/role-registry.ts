@@ -1,10 +1,10 @@
 import { InvariantViolation } from "./assert.ts";
-import type { Machine } from "./machine.ts";
+import type { Machine } from "./hardware/machine.ts";
 import type { Address } from "./role.ts";
 import { type Occupant, RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Placement } from "./topology.ts";
-import { noIndex } from "./trace.ts";
+import { noIndex } from "./trace/trace.ts";
 
 /**
  * Which role is at which address: the role instances of a run, which grow as roles come to be. A lazy role has none before

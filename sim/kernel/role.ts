@@ -3,7 +3,7 @@
  *
  * A protocol is a set of roles. A role is a pair of functions over a state that it alone owns: it
  * is told events, and writes down what it wants done. It reaches no clock, no network, no disk and
- * no randomness except through these types, so one code runs fast, runs checked (`checked.ts`),
+ * no randomness except through these types, so one code runs fast, runs checked (`check-mode/checked.ts`),
  * replays, and can be searched.
  *
  * Why `fetch` exists: if reads took no time, a lease could never run out during one. Why `note` does:

@@ -1,10 +1,10 @@
-import type { DrawSource } from "./draw-source.ts";
 import type { Observers } from "./observers.ts";
 import { PendingEvents } from "./pending-events.ts";
-import type { Streams } from "./random.ts";
-import type { Recorder } from "./recorder.ts";
+import type { DrawSource } from "./random/draw-source.ts";
+import type { Streams } from "./random/random.ts";
 import type { SimTime } from "./time.ts";
-import { noCause } from "./trace.ts";
+import type { Recorder } from "./trace/recorder.ts";
+import { noCause } from "./trace/trace.ts";
 
 /** What all parts of one run share: the clock, what is pending, who is told. */
 export class Run {

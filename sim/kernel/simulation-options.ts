@@ -1,7 +1,7 @@
-import type { DrawSource } from "./draw-source.ts";
 import type { CheckWindow } from "./event-dispatcher.ts";
 import type { Fault } from "./fault.ts";
 import type { Observer } from "./observer.ts";
+import type { DrawSource } from "./random/draw-source.ts";
 import type { AnyRole } from "./role.ts";
 import type { Scratch } from "./scratch.ts";
 import type { MachineSpec, NetworkSpec, Placement } from "./topology.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import { InvariantViolation } from "./assert.ts";
-import { exponential } from "./distribution.ts";
+import { exponential } from "./random/distribution.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
 import { address, fault, filtering, simulate, sketch } from "./sketch.test-helper.ts";

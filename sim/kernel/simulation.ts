@@ -1,30 +1,30 @@
 /** Builds a run from plain data: the one door to the kernel. */
 
-import { Checker, type PatchedEvent } from "./checked.ts";
+import { Checker, type PatchedEvent } from "./check-mode/checked.ts";
 import { Delivery } from "./delivery.ts";
 import { Engine } from "./engine.ts";
 import { type CheckWindow, EventDispatcher } from "./event-dispatcher.ts";
 import type { Fault } from "./fault.ts";
 import { FaultDriver } from "./fault-driver.ts";
-import { combineFingerprints } from "./fingerprint.ts";
+import { Machine } from "./hardware/machine.ts";
+import { MachineFaults } from "./hardware/machine-faults.ts";
+import { Network } from "./hardware/network.ts";
 import { Hosts } from "./hosts.ts";
 import { Interpreter } from "./interpreter.ts";
-import { Machine } from "./machine.ts";
-import { MachineFaults } from "./machine-faults.ts";
-import { Network } from "./network.ts";
 import type { World } from "./observer.ts";
 import { Observers } from "./observers.ts";
 import { due } from "./pending-events.ts";
-import { streamsOf } from "./random.ts";
-import { Recorder } from "./recorder.ts";
+import { streamsOf } from "./random/random.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import { RoleRegistry } from "./role-registry.ts";
 import { Run } from "./run.ts";
-import { createRunFingerprints, type RunFingerprints } from "./run-fingerprints.ts";
 import type { SimulationOptions } from "./simulation-options.ts";
 import { Starter } from "./starter.ts";
 import type { SimTime } from "./time.ts";
-import { noCause, type Trace } from "./trace.ts";
+import { combineFingerprints } from "./trace/fingerprint.ts";
+import { Recorder } from "./trace/recorder.ts";
+import { createRunFingerprints, type RunFingerprints } from "./trace/run-fingerprints.ts";
+import { noCause, type Trace } from "./trace/trace.ts";
 import { refuseUnknownNames } from "./unknown-names.ts";
 import { CurrentStep, RunningWorld } from "./world.ts";
 

@@ -1,7 +1,7 @@
 /** For tests: roles sketched in a few lines, and a world of machines 1 ms apart to run them in. */
 
-import { constant } from "./distribution.ts";
 import type { Fault, FaultActions } from "./fault.ts";
+import { constant } from "./random/distribution.ts";
 import type { Address, AnyRole, Effects, Event, Role, Survived } from "./role.ts";
 import { createSimulation, type Simulation } from "./simulation.ts";
 import type { SimulationOptions } from "./simulation-options.ts";

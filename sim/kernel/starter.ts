@@ -1,8 +1,8 @@
 import type { EventDispatcher } from "./event-dispatcher.ts";
-import type { Machine } from "./machine.ts";
+import type { Machine } from "./hardware/machine.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
-import { noIndex, traced } from "./trace.ts";
+import { noIndex, traced } from "./trace/trace.ts";
 
 /** Starts roles, each as an event of its own. */
 export class Starter {

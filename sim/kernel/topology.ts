@@ -1,4 +1,4 @@
-import type { Distribution } from "./distribution.ts";
+import type { Distribution } from "./random/distribution.ts";
 import type { Address, AnyMessage, AnyRole, Role } from "./role.ts";
 
 /** A machine: its roles share one disk, one processor, one clock. */

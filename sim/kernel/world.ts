@@ -1,5 +1,5 @@
 import type { EffectBuffer } from "./effect-buffer.ts";
-import type { Network } from "./network.ts";
+import type { Network } from "./hardware/network.ts";
 import type { Move, RoleView, Step, Traffic, World } from "./observer.ts";
 import type { Address, AnyMessage, AnyRole, Effect, Event, Role } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";

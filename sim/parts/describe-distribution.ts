@@ -1,6 +1,6 @@
 import { assertNever } from "../kernel/assert.ts";
-import type { Distribution } from "../kernel/distribution.ts";
-import { quantileOf } from "../kernel/distribution-figures.ts";
+import type { Distribution } from "../kernel/random/distribution.ts";
+import { quantileOf } from "../kernel/random/distribution-statistics.ts";
 import { us } from "../kernel/time.ts";
 import { formatDuration } from "./duration-text.ts";
 

@@ -10,7 +10,7 @@ import {
   pareto,
   shifted,
   uniform,
-} from "../kernel/distribution.ts";
+} from "../kernel/random/distribution.ts";
 import { ms, us } from "../kernel/time.ts";
 import { describeDistribution } from "./describe-distribution.ts";
 import { distribution, formatDistribution, parseDistribution } from "./distribution-text.ts";

@@ -14,7 +14,7 @@ import {
   pareto,
   shifted,
   uniform,
-} from "../kernel/distribution.ts";
+} from "../kernel/random/distribution.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatDuration, parseDuration } from "./duration-text.ts";
 import type { Setting } from "./setting.ts";

@@ -1,6 +1,6 @@
 /** The network within a Region, the same for all systems. */
 
-import { lognormal } from "../kernel/distribution.ts";
+import { lognormal } from "../kernel/random/distribution.ts";
 import { ms } from "../kernel/time.ts";
 
 /**

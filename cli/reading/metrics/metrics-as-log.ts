@@ -4,8 +4,8 @@
  */
 
 import { bytesText, countOf, countText } from "../../../properties/number-text.ts";
-import { chooseKeyName, type KeyChoice, zipf } from "../../../sim/client/keys.ts";
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import { chooseKeyName, type KeyChoice, zipf } from "../../../sim/client/workload/keys.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { readUnits, writeUnits } from "../../../sim/parts/capacity-units.ts";
 import type { Consumption, Metrics } from "./metrics-file.ts";
 

@@ -1,7 +1,7 @@
 /** CloudWatch's metrics of a table's consumed units, as the AWS CLI prints them and the console saves them. */
 
 import { parse } from "csv-parse/sync";
-import { timeReader } from "../../../sim/client/recorded-time.ts";
+import { timeReader } from "../../../scenarios/inputs/request-log/time-reader.ts";
 import { kindOf } from "../file-kind.ts";
 import { isObject, jsonIn } from "../stored-parts.ts";
 import { type Part, partsIn } from "../tables/api-shape.ts";

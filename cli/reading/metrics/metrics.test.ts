@@ -60,7 +60,7 @@ test("get-metric-data and the console's CSV have several side by side", (t) => {
 });
 
 test("a run replays what metrics stand for, over keys that are told [long]", async (t) => {
-  const scenarios = new URL("../../../scenarios/", import.meta.url);
+  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   const rows = ["Label,ConsumedWriteCapacityUnits", "2026-05-04 10:00,300", "2026-05-04 10:01,0"];
   writeFileSync(join(directory, "metrics.csv"), rows.join("\n"));

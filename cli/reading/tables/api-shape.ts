@@ -8,7 +8,7 @@ import type {
   DescribedIndex,
   DescribedTable,
   StreamView,
-} from "../../../scenarios/described/table.ts";
+} from "../../../scenarios/inputs/tables/table.ts";
 import { UsageError } from "../../usage-error.ts";
 import { isObject } from "../stored-parts.ts";
 

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { countOf } from "../../../properties/number-text.ts";
-import type { DescribedTable } from "../../../scenarios/described/table.ts";
+import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
 import type { Io } from "../../io.ts";
 import { didYouMean } from "../../nearest.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";

@@ -5,7 +5,7 @@ import { holdToConstraints } from "../../../aws/operations/shapes/constraints.ts
 import { readRequest } from "../../../aws/operations/shapes/read.ts";
 import { type Asked, requests } from "../../../aws/operations/shapes/requests.ts";
 import { checkKeys } from "../../../aws/operations/tables/key-schema.ts";
-import type { DescribedTable } from "../../../scenarios/described/table.ts";
+import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
 import { UsageError } from "../../usage-error.ts";
 import { nameIn, type Part, partOf, partsIn, tableOfShape } from "./api-shape.ts";
 

@@ -1,8 +1,8 @@
 /** The properties of the DNS outage on worlds whose timeline is known, and on the scenario itself. */
 
 import test from "ava";
-import dnsOutage from "../../../scenarios/dns-outage-of-2025.ts";
-import { runScenario } from "../../../scenarios/run.ts";
+import dnsOutage from "../../../scenarios/catalog/operations/dns-outage-of-2025.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/dns-2025/bugs.ts";

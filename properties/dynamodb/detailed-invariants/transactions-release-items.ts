@@ -1,6 +1,6 @@
 import { lookUp } from "../../../sim/parts/ordered-map.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
 import type { Invariant } from "../../property.ts";
 import { withTransactions } from "../groups/replicas-with.ts";
 import { countingWatcher } from "./counting-watcher.ts";

@@ -2,7 +2,7 @@ import { counted } from "../../../sim/parts/counted.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type { PreparedPart } from "../../../sim/systems/dynamodb/messages/transactions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
 import { entryOf, isLedger } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
 import { isOfTransaction } from "../../../sim/systems/dynamodb/transactions/timestamps.ts";
 import type { Invariant } from "../../property.ts";

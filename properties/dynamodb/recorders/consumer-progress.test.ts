@@ -1,6 +1,6 @@
 import test from "ava";
-import { runScenario } from "../../../scenarios/run.ts";
-import streamAggregate from "../../../scenarios/stream-aggregate.ts";
+import streamAggregate from "../../../scenarios/catalog/streams/stream-aggregate.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 
 const { answer: _, ...scenario } = streamAggregate;

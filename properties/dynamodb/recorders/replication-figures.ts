@@ -6,7 +6,7 @@ import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
-import { quantile } from "../../latencies.ts";
+import { quantile } from "../../metrics/latencies.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { StalenessCurve } from "../../result.ts";
 import { isLater } from "../rules/last-writer.ts";

@@ -7,7 +7,7 @@ import { replica } from "../../../sim/systems/dynamodb/replication-group/replica
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
 import { partitionOf } from "../../../sim/systems/dynamodb/streams/homes.ts";
-import { quantile } from "../../latencies.ts";
+import { quantile } from "../../metrics/latencies.ts";
 import type { Measure, Measures } from "../../property.ts";
 
 export interface StreamFigures {

@@ -1,10 +1,10 @@
 import test from "ava";
-import { runScenario } from "../../../scenarios/run.ts";
-import { scenario } from "../../../scenarios/scenario.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import { scenario } from "../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../scenarios/systems/dynamodb.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { hotSpot, uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/systems/dynamodb/hardware.ts";
 

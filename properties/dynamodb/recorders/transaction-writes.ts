@@ -11,7 +11,7 @@ import type {
   PreparedPart,
   TransactionId,
 } from "../../../sim/systems/dynamodb/messages/transactions.ts";
-import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/waiting-parts.ts";
+import { waitingParts } from "../../../sim/systems/dynamodb/replication-group/transactions/waiting-parts.ts";
 
 export interface TransactionWrite {
   readonly id: TransactionId;

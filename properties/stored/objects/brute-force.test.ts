@@ -1,7 +1,7 @@
 /** Checks of objects, with all their short cuts, against trying every order. */
 
 import test from "ava";
-import { type RandomStream, streamsOf } from "../../../sim/kernel/random.ts";
+import { type RandomStream, streamsOf } from "../../../sim/kernel/random/random.ts";
 import { isLinearizable } from "../../linearizability/brute-force.ts";
 import { growSet, membersOf, type SetCall } from "../../linearizability/models/grow-set.ts";
 import type { Datum } from "../datum.ts";

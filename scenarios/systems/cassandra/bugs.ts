@@ -7,16 +7,16 @@ import { cassandraReadsSeeAcknowledged } from "../../../properties/cassandra/inv
 import { cassandraWritesReachTheirLevel } from "../../../properties/cassandra/invariants/cassandra-writes-reach-their-level.ts";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { prefixed, uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/cassandra/bugs.ts";
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
 import { bugsOfAgreement } from "./bugs/agreement.ts";
 import { asking, lossy, reproduction } from "./bugs/reproduction.ts";
 

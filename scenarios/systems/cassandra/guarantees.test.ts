@@ -9,7 +9,7 @@ import {
 import { readAcknowledged, type WrittenRow } from "../../../properties/cassandra/written.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
@@ -23,8 +23,8 @@ import {
   findCheck,
   listFailures,
   runExplicit,
-} from "../../fuzz/explicit-run.test-helper.ts";
-import { holds } from "../../scenario.ts";
+} from "../../engine/fuzz/explicit-run.test-helper.ts";
+import { holds } from "../../engine/scenario.ts";
 import { cassandra } from "../cassandra.ts";
 
 const duplicates = duplication({ share: 0.3, ...between(0, 2_000) });

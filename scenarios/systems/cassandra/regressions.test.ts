@@ -2,8 +2,8 @@ import test from "ava";
 import { cassandraRingChangesKeepData } from "../../../properties/cassandra/invariants/cassandra-ring-changes-keep-data.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { underTest } from "../../../properties/system-checks.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import type { Workload } from "../../../sim/client/workload.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import type { Workload } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
@@ -23,7 +23,7 @@ import {
   createWorkload,
   listFailures,
   runExplicit,
-} from "../../fuzz/explicit-run.test-helper.ts";
+} from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { cassandra } from "../cassandra.ts";
 
 const quick: Partial<Config> = {

@@ -1,11 +1,11 @@
 import test from "ava";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
-import { isRecorded } from "../../../sim/client/workload.ts";
-import type { WrittenRequest } from "../../../sim/client/written-log.ts";
+import type { WrittenRequest } from "../../../sim/client/request-log/written-log.ts";
+import { isRecorded } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import { between, findCheck, runExplicit } from "../../fuzz/explicit-run.test-helper.ts";
+import { between, findCheck, runExplicit } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { cassandra } from "../cassandra.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 

@@ -6,13 +6,13 @@ import { activePlanExists } from "../../../properties/dns-2025/invariants/active
 import { crash } from "../../../sim/faults/crash.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/dns-2025/bugs.ts";
 import type { Config } from "../../../sim/systems/dns-2025/settings.ts";
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
-import dnsOutage from "../../dns-outage-of-2025.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import dnsOutage from "../../catalog/operations/dns-outage-of-2025.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { dns2025, dnsMachine, enactorMachine } from "../dns-2025.ts";
 
 /** Messages between an enactor and the DNS service take so long each way. */

@@ -10,21 +10,21 @@ import { dynamoWritesReachWDisks } from "../../../properties/dynamo/invariants/d
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop, type Workload } from "../../../sim/client/workload.ts";
-import type { WrittenRequest } from "../../../sim/client/written-log.ts";
+import type { WrittenRequest } from "../../../sim/client/request-log/written-log.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/dynamo/bugs.ts";
 import type { Config } from "../../../sim/systems/dynamo/settings.ts";
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { dynamo } from "../dynamo.ts";
 
 const shopping = (

@@ -1,5 +1,5 @@
 import test from "ava";
-import { findFirstFailure } from "../../fuzz/explicit-run.test-helper.ts";
+import { findFirstFailure } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { drawDynamoRun } from "./fuzz.ts";
 
 test("generated Dynamo runs hold", (t) => {

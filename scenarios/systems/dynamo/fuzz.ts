@@ -3,16 +3,16 @@
 import { computeAntiEntropyTime, computeGossipTime } from "../../../properties/dynamo/timing.ts";
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
 import { systemTiming } from "../../../properties/system-checks.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { closedLoop, openLoop, type Workload } from "../../../sim/client/workload.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
-import type { RandomStream } from "../../../sim/kernel/random.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { closedLoop, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, toMs, toSeconds } from "../../../sim/kernel/time.ts";
 import { type Config, configure } from "../../../sim/systems/dynamo/settings.ts";
-import { drawAimedFaults } from "../../fuzz/draw-aimed-faults.ts";
-import { drawNetwork } from "../../fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import { drawAimedFaults } from "../../engine/fuzz/draw-aimed-faults.ts";
+import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { dynamo } from "../dynamo.ts";
 
 export const drawDynamoRun: FuzzGenerator = (random) => {

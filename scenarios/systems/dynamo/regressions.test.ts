@@ -13,7 +13,7 @@ import {
   findCheck,
   listFailures,
   runExplicit,
-} from "../../fuzz/explicit-run.test-helper.ts";
+} from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { dynamo } from "../dynamo.ts";
 
 const quick: Partial<Config> = { gossipEvery: ms(30), probeEvery: ms(100), handOffEvery: ms(100) };

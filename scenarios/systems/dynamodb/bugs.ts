@@ -1,6 +1,6 @@
 /** DynamoDB's bugs: those of one replication group first, then those that take a fleet to show. */
 
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
 import { bugsOfAFleet } from "./bugs/fleet.ts";
 import { bugsOfAGroup } from "./bugs/group.ts";
 

@@ -1,6 +1,6 @@
 import test from "ava";
-import { fuzzScenario } from "../../fuzz/fuzz-scenario.ts";
-import { runScenario } from "../../run.ts";
+import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../engine/run.ts";
 import { drawDynamodbRun } from "./fuzz.ts";
 
 function run(seed: number, changes: Record<string, string> = {}) {

@@ -4,7 +4,7 @@ import { pick } from "../../../properties/generators/draw.ts";
 import { randomFaultKinds } from "../../../properties/generators/fault-parameters.ts";
 import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
-import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { drawCapacityRun } from "./fuzz/capacity-run.ts";
 import { drawGroupRun } from "./fuzz/group-run.ts";
 import { drawGlobalTableRun, drawStrongTableRun } from "./fuzz/multi-region-runs.ts";

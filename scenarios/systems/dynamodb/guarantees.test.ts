@@ -4,8 +4,8 @@ import { lostUnsyncedWrites } from "../../../sim/faults/lost-unsynced-writes.ts"
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../leader-crash.ts";
-import { runScenario } from "../../run.ts";
+import leaderCrash from "../../catalog/failover/leader-crash.ts";
+import { runScenario } from "../../engine/run.ts";
 
 function run(faults: readonly FaultSpec[], changes: Record<string, string> = {}) {
   const cases = [{ system: leaderCrash.cases[0]!.system, expect: [] }];

@@ -1,8 +1,8 @@
 import test from "ava";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../sim/client/sort-keys.ts";
-import { type Load, openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
+import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { restart } from "../../../sim/faults/restart.ts";
@@ -14,10 +14,10 @@ import type {
   Timestamp,
   TransactionId,
 } from "../../../sim/systems/dynamodb/messages/transactions.ts";
-import { mayBeOlder } from "../../../sim/systems/dynamodb/replication-group/relaxations.ts";
+import { mayBeOlder } from "../../../sim/systems/dynamodb/replication-group/transactions/relaxations.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
-import { runScenario } from "../../run.ts";
-import type { Scenario } from "../../scenario.ts";
+import { runScenario } from "../../engine/run.ts";
+import type { Scenario } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../dynamodb.ts";
 
 const topology = overRegions({ us: ["us-a", "us-b", "us-c"] });

@@ -4,12 +4,12 @@ import { metadataLeasesWithinGrants } from "../../../properties/metadata-2015/fi
 import { metadataNobodyServesWithoutALease } from "../../../properties/metadata-2015/finals/metadata-nobody-serves-without-a-lease.ts";
 import { metadataWorkIsConstant } from "../../../properties/metadata-2015/finals/metadata-work-is-constant.ts";
 import { cut } from "../../../sim/faults/cut.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/metadata-2015/bugs.ts";
 import type { Config } from "../../../sim/systems/metadata-2015/settings.ts";
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { metadata2015, metadataMachine } from "../metadata-2015.ts";
 
 const duration = seconds(90);

@@ -10,20 +10,20 @@ import { mongodbPrimaryReachesAMajority } from "../../../properties/mongodb/inva
 import { mongodbPriority0NeverLeads } from "../../../properties/mongodb/invariants/mongodb-priority-0-never-leads.ts";
 import { mongodbWritesReachTheirConcern } from "../../../properties/mongodb/invariants/mongodb-writes-reach-their-concern.ts";
 import type { Property } from "../../../properties/property.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/mongodb/bugs.ts";
 import type { Options } from "../../../sim/systems/mongodb/system.ts";
-import type { BugCatalogue, InjectedBug } from "../../bug-search/injected-bug.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import type { BugCatalogue, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { mongodb } from "../mongodb.ts";
 
 interface Reproduction {

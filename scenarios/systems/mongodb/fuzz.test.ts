@@ -1,5 +1,5 @@
 import test from "ava";
-import { uniformKeys } from "../../../sim/client/keys.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { clockDrift } from "../../../sim/faults/clock-drift.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
@@ -13,9 +13,9 @@ import {
   findFirstFailure,
   listFailures,
   runExplicit,
-} from "../../fuzz/explicit-run.test-helper.ts";
-import { fuzzScenario } from "../../fuzz/fuzz-scenario.ts";
-import { simulate } from "../../testing/simulate.ts";
+} from "../../engine/fuzz/explicit-run.test-helper.ts";
+import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
+import { simulate } from "../../engine/testing/simulate.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 

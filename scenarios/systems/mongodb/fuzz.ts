@@ -1,15 +1,15 @@
 /** Draws short runs of a replica set or a sharded cluster. */
 
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
-import type { RandomStream } from "../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { readConcerns, writeConcerns } from "../../../sim/systems/mongodb/concerns.ts";
 import { readPreferences } from "../../../sim/systems/mongodb/settings.ts";
 import type { Options } from "../../../sim/systems/mongodb/system.ts";
-import { drawNetwork } from "../../fuzz/draw-network.ts";
-import { drawElectionChurn } from "../../fuzz/election-churn.ts";
-import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
-import { drawSharedItemTenants } from "../../fuzz/shared-item-tenants.ts";
+import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
+import { drawElectionChurn } from "../../engine/fuzz/election-churn.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import { drawSharedItemTenants } from "../../engine/fuzz/shared-item-tenants.ts";
 import { mongodb } from "../mongodb.ts";
 
 export const drawMongodbRun: FuzzGenerator = (random) => {

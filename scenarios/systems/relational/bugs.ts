@@ -7,19 +7,19 @@ import { relationalCommitsReachTheirLevel } from "../../../properties/relational
 import { relationalIndexesNeverLag } from "../../../properties/relational/invariants/relational-indexes-never-lag.ts";
 import { relationalNewestPrimaryAnswers } from "../../../properties/relational/invariants/relational-newest-primary-answers.ts";
 import { relationalSynchronousCommitsStay } from "../../../properties/relational/invariants/relational-synchronous-commits-stay.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import type { TransactionChoice } from "../../../sim/client/transaction-choice.ts";
-import { openLoop, type Workload } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
+import { openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../sim/systems/relational/bugs.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
-import type { BugCatalogue, InjectedBug } from "../../bug-search/injected-bug.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import type { BugCatalogue, InjectedBug } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { relational } from "../relational.ts";
 
 const plain = openLoop({

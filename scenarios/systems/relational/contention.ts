@@ -1,11 +1,11 @@
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
-import { drawNetwork } from "../../fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
+import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 import { relational } from "../relational.ts";
 
 /**

@@ -8,7 +8,7 @@ import {
   findFirstFailure,
   listFailures,
   runExplicit,
-} from "../../fuzz/explicit-run.test-helper.ts";
+} from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { relational } from "../relational.ts";
 import { drawRelationalRun } from "./fuzz.ts";
 

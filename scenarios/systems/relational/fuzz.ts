@@ -1,15 +1,15 @@
 /** Draws short runs of PostgreSQL or MySQL with standbys. */
 
 import { oneIn, pick, wholeFrom } from "../../../properties/generators/draw.ts";
-import type { RandomStream } from "../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { engines, levels } from "../../../sim/systems/relational/isolation.ts";
 import { commitLevels, waitPoints } from "../../../sim/systems/relational/settings.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
-import { drawNetwork } from "../../fuzz/draw-network.ts";
-import { drawElectionChurn } from "../../fuzz/election-churn.ts";
-import type { FuzzGenerator } from "../../fuzz/fuzz-scenario.ts";
-import { drawSharedItemTenants, indexedAttribute } from "../../fuzz/shared-item-tenants.ts";
+import { drawNetwork } from "../../engine/fuzz/draw-network.ts";
+import { drawElectionChurn } from "../../engine/fuzz/election-churn.ts";
+import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
+import { drawSharedItemTenants, indexedAttribute } from "../../engine/fuzz/shared-item-tenants.ts";
 import { relational } from "../relational.ts";
 import { drawContentionRun } from "./contention.ts";
 

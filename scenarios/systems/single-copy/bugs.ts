@@ -2,16 +2,16 @@
 
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { poisson } from "../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../sim/client/keys.ts";
-import { openLoop } from "../../../sim/client/workload.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { bugs } from "../../../sim/systems/single-copy/bugs.ts";
-import type { BugCatalogue } from "../../bug-search/injected-bug.ts";
-import { type Scenario, scenario } from "../../scenario.ts";
+import type { BugCatalogue } from "../../engine/bug-search/injected-bug.ts";
+import { type Scenario, scenario } from "../../engine/scenario.ts";
 import { singleCopy } from "../single-copy.ts";
 
 /** Reads and writes, while the machine has a slow disk and loses power every other second. */

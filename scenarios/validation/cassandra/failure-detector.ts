@@ -1,6 +1,6 @@
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
 import { count, duration } from "../../../sim/parts/setting.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";

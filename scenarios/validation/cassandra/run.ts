@@ -1,7 +1,7 @@
 import type { RequestId } from "../../../sim/client/operation.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, us } from "../../../sim/kernel/time.ts";

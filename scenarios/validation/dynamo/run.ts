@@ -1,4 +1,4 @@
-import { constant, type Distribution } from "../../../sim/kernel/distribution.ts";
+import { constant, type Distribution } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds, us } from "../../../sim/kernel/time.ts";

@@ -1,5 +1,5 @@
-import { uniform } from "../../../sim/kernel/distribution.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
+import { uniform } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";

@@ -1,7 +1,7 @@
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
-import type { Distribution } from "../../../sim/kernel/distribution.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import type { Distribution } from "../../../sim/kernel/random/distribution.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime, seconds } from "../../../sim/kernel/time.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";

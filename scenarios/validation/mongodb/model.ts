@@ -1,4 +1,4 @@
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds, toMs } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, share } from "../../../sim/parts/setting.ts";

@@ -1,4 +1,4 @@
-import { expMinusOne, ln } from "../../../sim/kernel/exact-math.ts";
+import { expMinusOne, ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { Table } from "../row.ts";
 
 type Rows = Table["rows"];

@@ -1,5 +1,5 @@
-import { constant, type Distribution, shifted } from "../../../sim/kernel/distribution.ts";
 import type { MessageRecord, Observer } from "../../../sim/kernel/observer.ts";
+import { constant, type Distribution, shifted } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds, us } from "../../../sim/kernel/time.ts";

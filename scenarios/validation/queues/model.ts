@@ -1,5 +1,5 @@
-import { exponential } from "../../../sim/kernel/distribution.ts";
-import { meanOf } from "../../../sim/kernel/distribution-figures.ts";
+import { exponential } from "../../../sim/kernel/random/distribution.ts";
+import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, share } from "../../../sim/parts/setting.ts";

@@ -3,7 +3,7 @@
  * token that goes round between two roles, over a link with an exponential delay, makes the arrivals.
  */
 
-import { type Distribution, sampler } from "../../../sim/kernel/distribution.ts";
+import { type Distribution, sampler } from "../../../sim/kernel/random/distribution.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import { exponential } from "../../../sim/kernel/distribution.ts";
+import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { runQueue } from "./run.ts";
 

@@ -1,7 +1,11 @@
-import { constant, type Distribution, exponential } from "../../../sim/kernel/distribution.ts";
-import { meanOf } from "../../../sim/kernel/distribution-figures.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
+import {
+  constant,
+  type Distribution,
+  exponential,
+} from "../../../sim/kernel/random/distribution.ts";
+import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, seconds, us } from "../../../sim/kernel/time.ts";

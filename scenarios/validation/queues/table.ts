@@ -1,4 +1,4 @@
-import { ln } from "../../../sim/kernel/exact-math.ts";
+import { ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { Row, Table } from "../row.ts";
 
 type Given = Pick<Row, "measure" | "with" | "source"> & {

@@ -1,5 +1,5 @@
 import { oneWayCut, oneWayCutFault } from "../../../sim/faults/one-way-cut.ts";
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
 import { duration, onOff } from "../../../sim/parts/setting.ts";

@@ -1,5 +1,5 @@
-import { constant, type Distribution, uniform } from "../../../sim/kernel/distribution.ts";
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import { constant, type Distribution, uniform } from "../../../sim/kernel/random/distribution.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds, toMs } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
 import { count, duration, onOff, share } from "../../../sim/parts/setting.ts";

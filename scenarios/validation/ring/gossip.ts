@@ -1,4 +1,4 @@
-import { constant } from "../../../sim/kernel/distribution.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";
 import { count } from "../../../sim/parts/setting.ts";

@@ -1,4 +1,4 @@
-import { streamsOf } from "../../../sim/kernel/random.ts";
+import { streamsOf } from "../../../sim/kernel/random/random.ts";
 import { circle } from "../../../sim/parts/hash-ring.ts";
 import { layRing, type RingStrategy } from "../../../sim/parts/ring-layout.ts";
 import { choice, count } from "../../../sim/parts/setting.ts";

@@ -1,4 +1,4 @@
-import { canonicalText } from "../canonical-text.ts";
+import { canonicalText } from "../trace/canonical-text.ts";
 
 /** Plain data by number: the same data, whatever the order of its keys, has the same number. */
 export class Interner<Value> {

@@ -5,11 +5,11 @@
  */
 
 import { InvariantViolation } from "../assert.ts";
+import { thawed } from "../check-mode/plain-data.ts";
 import { EffectBuffer } from "../effect-buffer.ts";
-import { Labels } from "../labels.ts";
-import { thawed } from "../plain-data.ts";
 import type { Address, AnyMessage, AnyRole, Effect, Event } from "../role.ts";
 import type { LocalTime } from "../time.ts";
+import { Labels } from "../trace/labels.ts";
 import type { Asking } from "./environment.ts";
 import { Interner } from "./interner.ts";
 import { PickPaths } from "./pick-paths.ts";

@@ -2,7 +2,7 @@ import test from "ava";
 import { crash } from "../../faults/crash.ts";
 import { cut } from "../../faults/cut.ts";
 import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
-import { constant } from "../../kernel/distribution.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
 import { at, ms, seconds } from "../../kernel/time.ts";

@@ -1,6 +1,6 @@
 /** Cassandra, laid out: nodes that are all alike, and a driver for the clients of each zone. */
 
-import { lognormal } from "../../kernel/distribution.ts";
+import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";

@@ -1,6 +1,6 @@
 /** The incident's parts, laid out: load balancers and a pool in each zone, an enactor in each. */
 
-import { constant } from "../../kernel/distribution.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import type { Address, AnyRole } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";

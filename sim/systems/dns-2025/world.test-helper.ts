@@ -2,8 +2,8 @@
 
 import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
 import { slowLink } from "../../faults/slow-link.ts";
-import { constant } from "../../kernel/distribution.ts";
 import type { Observer } from "../../kernel/observer.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import { createSimulation, type Simulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms, seconds } from "../../kernel/time.ts";
 import type { Config } from "./settings.ts";

@@ -1,12 +1,12 @@
 import test from "ava";
 import { dynamoReplicasConverge } from "../../../properties/dynamo/finals/dynamo-replicas-converge.ts";
-import { runScenario } from "../../../scenarios/run.ts";
-import { holds, reached, scenario } from "../../../scenarios/scenario.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import { holds, reached, scenario } from "../../../scenarios/engine/scenario.ts";
 import { dynamo as underTest } from "../../../scenarios/systems/dynamo.ts";
-import { poisson } from "../../client/arrivals.ts";
-import { uniformKeys } from "../../client/keys.ts";
-import { openLoop } from "../../client/workload.ts";
-import { constant } from "../../kernel/distribution.ts";
+import { poisson } from "../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../client/workload/keys.ts";
+import { openLoop } from "../../client/workload/workload.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { dynamo } from "./system.ts";
 

@@ -10,7 +10,7 @@ import { monitorInvariants } from "../../../properties/recorders/invariant-monit
 import type { Completed, Invoked } from "../../client/facts.ts";
 import type { RequestId, Response } from "../../client/operation.ts";
 import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
-import { streamsOf } from "../../kernel/random.ts";
+import { streamsOf } from "../../kernel/random/random.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";

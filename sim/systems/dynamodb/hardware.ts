@@ -1,6 +1,6 @@
 /** The storage machine's disk, and the network of a region: figures that AWS has not published. */
 
-import { type Distribution, lognormal } from "../../kernel/distribution.ts";
+import { type Distribution, lognormal } from "../../kernel/random/distribution.ts";
 import { ms } from "../../kernel/time.ts";
 import { region } from "../../parts/region.ts";
 

@@ -1,13 +1,13 @@
 /** For tests: a small fleet, with transactions unless told otherwise, under a short load, and judged. */
 
 import type { Property } from "../../../properties/property.ts";
-import { runScenario } from "../../../scenarios/run.ts";
-import { holds, reached, scenario } from "../../../scenarios/scenario.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import { holds, reached, scenario } from "../../../scenarios/engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../../scenarios/systems/dynamodb.ts";
-import { poisson } from "../../client/arrivals.ts";
-import { uniformKeys } from "../../client/keys.ts";
 import type { ClientSettings } from "../../client/settings.ts";
-import { type Load, openLoop } from "../../client/workload.ts";
+import { poisson } from "../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../client/workload/keys.ts";
+import { type Load, openLoop } from "../../client/workload/workload.ts";
 import type { FaultSpec } from "../../faults/schedule.ts";
 import { seconds } from "../../kernel/time.ts";
 import { region } from "./hardware.ts";

@@ -1,7 +1,7 @@
 /** For tests: a small fleet, its service and its disruptions; nobody asks for items. */
 
 import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
-import { constant } from "../../kernel/distribution.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import { createSimulation, type Simulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";
 import type { Config } from "./settings.ts";

@@ -3,7 +3,7 @@
  * a sharded cluster, with a router for them.
  */
 
-import { type Distribution, lognormal } from "../../kernel/distribution.ts";
+import { type Distribution, lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";

@@ -1,6 +1,6 @@
 /** A cluster, laid out: each server on a machine of its own, in a zone of its own. */
 
-import type { Distribution } from "../../kernel/distribution.ts";
+import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";

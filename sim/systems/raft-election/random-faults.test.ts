@@ -7,8 +7,8 @@ import { packetLoss } from "../../faults/packet-loss.ts";
 import { pause } from "../../faults/pause.ts";
 import type { FaultSpec } from "../../faults/schedule.ts";
 import { slowDisk } from "../../faults/slow-disk.ts";
-import { constant, uniform } from "../../kernel/distribution.ts";
-import { type RandomStream, streamsOf } from "../../kernel/random.ts";
+import { constant, uniform } from "../../kernel/random/distribution.ts";
+import { type RandomStream, streamsOf } from "../../kernel/random/random.ts";
 import { at, type Duration, ms, seconds } from "../../kernel/time.ts";
 import { type RunOptions, rolesOf, run } from "./run.test-helper.ts";
 

@@ -1,8 +1,8 @@
 /** For tests: a cluster of a few servers, who won when, and who is what. */
 
 import { type FaultSpec, faultOf } from "../../faults/schedule.ts";
-import { constant } from "../../kernel/distribution.ts";
 import type { Observer } from "../../kernel/observer.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import { createSimulation, type Simulation } from "../../kernel/simulation.ts";
 import type { SimulationOptions } from "../../kernel/simulation-options.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";

@@ -2,7 +2,7 @@ import test from "ava";
 import { crash } from "../../faults/crash.ts";
 import { cut } from "../../faults/cut.ts";
 import { duplication } from "../../faults/duplication.ts";
-import { constant } from "../../kernel/distribution.ts";
+import { constant } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import { at, ms, seconds } from "../../kernel/time.ts";
 import type { Term, VoteRecord } from "./messages.ts";

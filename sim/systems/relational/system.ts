@@ -1,6 +1,6 @@
 /** The relational database, laid out: a server in each zone, one of them the primary, and a proxy for the clients of each. */
 
-import { lognormal } from "../../kernel/distribution.ts";
+import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";

@@ -5,7 +5,7 @@
 
 import { describeOperation } from "../../client/describe.ts";
 import type { Request, Response, Write } from "../../client/operation.ts";
-import { lognormal } from "../../kernel/distribution.ts";
+import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";

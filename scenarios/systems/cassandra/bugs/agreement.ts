@@ -6,11 +6,11 @@ import { cassandraPromisesAreKept } from "../../../../properties/cassandra/invar
 import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
 import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import type { Mix } from "../../../../sim/client/mix.ts";
-import { openLoop } from "../../../../sim/client/workload.ts";
-import type { WrittenRequest } from "../../../../sim/client/written-log.ts";
+import type { WrittenRequest } from "../../../../sim/client/request-log/written-log.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import type { Mix } from "../../../../sim/client/workload/mix.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { duplication } from "../../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
@@ -18,7 +18,7 @@ import { reordering } from "../../../../sim/faults/reordering.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { bugs } from "../../../../sim/systems/cassandra/bugs.ts";
-import type { InjectedBug } from "../../../bug-search/injected-bug.ts";
+import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
 import { lossy, nodes, reproduction } from "./reproduction.ts";
 
 /** Writes with a condition, and reads that are as consistent. */

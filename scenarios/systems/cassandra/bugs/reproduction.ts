@@ -1,15 +1,15 @@
 /** The cluster in which bugs of Cassandra are shown: small, and quick to notice. */
 
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import type { Mix } from "../../../../sim/client/mix.ts";
-import { openLoop, type Workload } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import type { Mix } from "../../../../sim/client/workload/mix.ts";
+import { openLoop, type Workload } from "../../../../sim/client/workload/workload.ts";
 import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
-import { constant } from "../../../../sim/kernel/distribution.ts";
+import { constant } from "../../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { Config } from "../../../../sim/systems/cassandra/settings.ts";
-import { type Scenario, scenario } from "../../../scenario.ts";
+import { type Scenario, scenario } from "../../../engine/scenario.ts";
 import { cassandra } from "../../cassandra.ts";
 
 interface Shown {

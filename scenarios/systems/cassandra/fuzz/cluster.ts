@@ -1,7 +1,7 @@
 /** Draws the topology, the settings and the operator's actions. */
 
 import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, toMs } from "../../../../sim/kernel/time.ts";
 import {
   type ReadLevel,
@@ -9,7 +9,7 @@ import {
   type WriteLevel,
 } from "../../../../sim/systems/cassandra/levels.ts";
 import { type Config, configure } from "../../../../sim/systems/cassandra/settings.ts";
-import type { Topology } from "../../../scenario.ts";
+import type { Topology } from "../../../engine/scenario.ts";
 
 export function drawCluster(
   random: RandomStream,

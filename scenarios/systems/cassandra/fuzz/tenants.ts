@@ -2,14 +2,14 @@
 
 import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
 import { writtenWorkload } from "../../../../properties/generators/workloads.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { type KeyChoice, prefixed, uniformKeys } from "../../../../sim/client/keys.ts";
-import { type Load, openLoop, type Workload } from "../../../../sim/client/workload.ts";
-import type { WrittenRequest } from "../../../../sim/client/written-log.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { WrittenRequest } from "../../../../sim/client/request-log/written-log.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { type KeyChoice, prefixed, uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { type Load, openLoop, type Workload } from "../../../../sim/client/workload/workload.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, toSeconds } from "../../../../sim/kernel/time.ts";
 import type { Config } from "../../../../sim/systems/cassandra/settings.ts";
-import type { Tenant, Topology } from "../../../scenario.ts";
+import type { Tenant, Topology } from "../../../engine/scenario.ts";
 import { drawReadLevel, drawWriteLevel } from "./cluster.ts";
 
 const features = [

@@ -4,8 +4,8 @@
  */
 
 import test from "ava";
-import { reproductionOf } from "../../../bug-search/injected-bug.ts";
-import { runReproduction } from "../../../bug-search/run-reproduction.ts";
+import { reproductionOf } from "../../../engine/bug-search/injected-bug.ts";
+import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";
 import { bugsOfAFleet } from "./fleet.ts";
 import { storedCatches } from "./stored-catches.test-helper.ts";
 

@@ -3,17 +3,23 @@
  * here, others in files of their own.
  */
 
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { hotSpot, uniformKeys } from "../../../../sim/client/keys.ts";
-import { openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { hotSpot, uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { AdmissionBug } from "../../../../sim/systems/dynamodb/admission/bugs.ts";
 import { type FleetBug, fleetBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
 import { region } from "../../../../sim/systems/dynamodb/hardware.ts";
 import type { Capacity } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { InjectedBug } from "../../../bug-search/injected-bug.ts";
-import { holds, type Scenario, scenario, type Tenant, type Topology } from "../../../scenario.ts";
+import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
+import {
+  holds,
+  type Scenario,
+  scenario,
+  type Tenant,
+  type Topology,
+} from "../../../engine/scenario.ts";
 import { fleet } from "../../dynamodb.ts";
 import { checkNamed } from "./check-named.ts";
 import { delegationReproductions } from "./delegated-leases.ts";

@@ -2,10 +2,10 @@
 
 import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import type { AttributeChoice } from "../../../../sim/client/attributes.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import { type Load, openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import type { AttributeChoice } from "../../../../sim/client/workload/attributes.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { type Load, openLoop } from "../../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
@@ -15,7 +15,7 @@ import type { globalTableBugs } from "../../../../sim/systems/dynamodb/global-ta
 import { patientOverRegions } from "../../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { overRegions } from "../../../../sim/systems/dynamodb/hardware.ts";
 import type { expiryBugs } from "../../../../sim/systems/dynamodb/time-to-live/bugs.ts";
-import type { Tenant } from "../../../scenario.ts";
+import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] } as const;

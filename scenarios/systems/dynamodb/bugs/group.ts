@@ -2,9 +2,9 @@
 
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { zipf } from "../../../../sim/client/keys.ts";
-import { openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { bridge } from "../../../../sim/faults/bridge.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
@@ -18,10 +18,10 @@ import { tornWrite } from "../../../../sim/faults/torn-write.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import { type GroupBug, groupBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
 import { region } from "../../../../sim/systems/dynamodb/hardware.ts";
-import anyWeather from "../../../any-weather.ts";
-import type { InjectedBug } from "../../../bug-search/injected-bug.ts";
-import leaderCrash from "../../../leader-crash.ts";
-import { holds, type Scenario, scenario } from "../../../scenario.ts";
+import leaderCrash from "../../../catalog/failover/leader-crash.ts";
+import anyWeather from "../../../catalog/general/random-faults.ts";
+import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
+import { holds, type Scenario, scenario } from "../../../engine/scenario.ts";
 import { type DynamoOptions, dynamodb } from "../../dynamodb.ts";
 import { checkNamed } from "./check-named.ts";
 

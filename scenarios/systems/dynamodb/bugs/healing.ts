@@ -2,7 +2,7 @@
 
 import { archiveIsWhole } from "../../../../properties/dynamodb/finals/archive-is-whole.ts";
 import { replicasConverge } from "../../../../properties/dynamodb/finals/replicas-converge.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { pause } from "../../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";

@@ -2,17 +2,17 @@
 
 import { collectionsWithinLimit } from "../../../../properties/dynamodb/finals/collections-within-limit.ts";
 import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { prefixed, uniformKeys } from "../../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
-import { type Load, openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { prefixed, uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
+import { type Load, openLoop } from "../../../../sim/client/workload/workload.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { pause } from "../../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { indexBugs } from "../../../../sim/systems/dynamodb/index-propagation/bugs.ts";
 import type { IndexSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { Tenant } from "../../../scenario.ts";
+import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
 /** They stop early enough for queues to drain. */

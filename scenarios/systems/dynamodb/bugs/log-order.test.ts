@@ -4,8 +4,8 @@ import test from "ava";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
 import { linearizableInTheLog } from "../../../../properties/histories/linearizable-in-the-log.ts";
 import type { GroupBug } from "../../../../sim/systems/dynamodb/bugs.ts";
-import { reproductionOf } from "../../../bug-search/injected-bug.ts";
-import { runReproduction } from "../../../bug-search/run-reproduction.ts";
+import { reproductionOf } from "../../../engine/bug-search/injected-bug.ts";
+import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";
 import { bugsOfAGroup } from "./group.ts";
 
 const seeds: Readonly<Partial<Record<GroupBug, number>>> = {

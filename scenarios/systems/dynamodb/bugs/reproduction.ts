@@ -1,8 +1,8 @@
 import type { Property } from "../../../../properties/property.ts";
-import type { Load } from "../../../../sim/client/workload.ts";
+import type { Load } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Capacity, TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { Tenant, Topology } from "../../../scenario.ts";
+import type { Tenant, Topology } from "../../../engine/scenario.ts";
 import type { FleetOptions } from "../../dynamodb.ts";
 
 /** What distinguishes the reproduction scenario of one bug from the others of a fleet. */

@@ -3,8 +3,8 @@
 import { queriesAgree } from "../../../../properties/histories/queries-agree.ts";
 import { scansAreWhole } from "../../../../properties/histories/scans-are-whole.ts";
 import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";

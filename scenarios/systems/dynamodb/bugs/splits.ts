@@ -3,16 +3,16 @@
 import { groupsAreWhole } from "../../../../properties/dynamodb/finals/groups-are-whole.ts";
 import { splitsHelp } from "../../../../properties/figures/splits-help.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
-import { openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { wipe } from "../../../../sim/faults/wipe.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { splitBugs } from "../../../../sim/systems/dynamodb/control-plane/split-bugs.ts";
-import type { Tenant } from "../../../scenario.ts";
+import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
 /** Four partitions just above the size at which they split; nothing is copied, so that is quick. */

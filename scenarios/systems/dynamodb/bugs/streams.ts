@@ -1,7 +1,7 @@
 /** Where bugs of streams show: leaders and servers of shards die, partitions split. */
 
 import { consumersAgreeWithTables } from "../../../../properties/dynamodb/finals/consumers-agree-with-tables.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";

@@ -4,10 +4,10 @@ import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
 import { sumsAreConstant } from "../../../../properties/histories/sums-are-constant.ts";
 import { transactionsSerializable } from "../../../../properties/histories/transactions-serializable.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { uniformKeys } from "../../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
-import { type Load, openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
+import { type Load, openLoop } from "../../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../../sim/faults/clock-offset.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { packetLoss } from "../../../../sim/faults/packet-loss.ts";
@@ -16,7 +16,7 @@ import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { transactionBugs } from "../../../../sim/systems/dynamodb/transactions/bugs.ts";
-import type { Tenant } from "../../../scenario.ts";
+import type { Tenant } from "../../../engine/scenario.ts";
 import type { Reproduction } from "./reproduction.ts";
 
 const zones = ["a", "b", "c"];

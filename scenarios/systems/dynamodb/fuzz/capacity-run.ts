@@ -1,15 +1,15 @@
 import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
-import { poisson } from "../../../../sim/client/arrivals.ts";
-import { hotSpot, uniformKeys } from "../../../../sim/client/keys.ts";
-import { drawnSorts } from "../../../../sim/client/sort-keys.ts";
-import { openLoop } from "../../../../sim/client/workload.ts";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import { hotSpot, uniformKeys } from "../../../../sim/client/workload/keys.ts";
+import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
+import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { restart } from "../../../../sim/faults/restart.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
-import { drawNetwork } from "../../../fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
-import type { Tenant } from "../../../scenario.ts";
+import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
+import type { Tenant } from "../../../engine/scenario.ts";
 import { fleet } from "../../dynamodb.ts";
 
 /** Capacity units per second. Items are large, so a few requests per second exceed this. */

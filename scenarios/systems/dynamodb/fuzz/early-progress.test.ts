@@ -6,8 +6,8 @@ import type { Invariant, Step } from "../../../../properties/property.ts";
 import { checksOf, underTest } from "../../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { fuzzScenario } from "../../../fuzz/fuzz-scenario.ts";
-import { runScenario } from "../../../run.ts";
+import { fuzzScenario } from "../../../engine/fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../../engine/run.ts";
 import { drawDynamodbRun } from "../fuzz.ts";
 
 type Move = { who: ReplicaView; effects: unknown };

@@ -1,7 +1,7 @@
 /** The optional features of a table. Each run combines a random subset of them. */
 
 import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import type { IndexSpec, TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";

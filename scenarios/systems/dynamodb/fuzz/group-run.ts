@@ -1,7 +1,7 @@
 import { pick } from "../../../../properties/generators/draw.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
-import { drawNetwork } from "../../../fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
+import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { dynamodb } from "../../dynamodb.ts";
 import { drawDegradation, drawDeployment } from "./planned-faults.ts";
 import { drawRequests } from "./requests.ts";

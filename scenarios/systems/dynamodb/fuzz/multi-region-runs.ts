@@ -1,11 +1,11 @@
 import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.ts";
 import { clockJump } from "../../../../sim/faults/clock-jump.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
-import { lognormal } from "../../../../sim/kernel/distribution.ts";
+import { lognormal } from "../../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { overRegions } from "../../../../sim/systems/dynamodb/hardware.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
+import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { fleet } from "../../dynamodb.ts";
 import {
   combineFeatures,

@@ -13,7 +13,7 @@ import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
 import { wipe } from "../../../../sim/faults/wipe.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { type Duration, ms, us } from "../../../../sim/kernel/time.ts";
 
 /** Widens the windows between logging, flushing and committing for the whole run. */

@@ -10,9 +10,9 @@ import type {
 } from "../../../../sim/client/call.ts";
 import { type ItemKey, itemKeyOf, itemName } from "../../../../sim/client/item-key.ts";
 import type { Attributes, SortWanted } from "../../../../sim/client/operation.ts";
-import { recorded, type Workload } from "../../../../sim/client/workload.ts";
-import { writtenLog } from "../../../../sim/client/written-log.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import { writtenLog } from "../../../../sim/client/request-log/written-log.ts";
+import { recorded, type Workload } from "../../../../sim/client/workload/workload.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { isGlobal, type TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 

@@ -2,7 +2,7 @@
 
 import { oneIn, pick } from "../../../../properties/generators/draw.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
-import type { RandomStream } from "../../../../sim/kernel/random.ts";
+import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 

@@ -3,9 +3,9 @@ import { oneIn, pick, wholeFrom } from "../../../../properties/generators/draw.t
 import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import { nodeName } from "../../../../sim/systems/dynamodb/layout.ts";
-import { drawNetwork } from "../../../fuzz/draw-network.ts";
-import type { FuzzGenerator } from "../../../fuzz/fuzz-scenario.ts";
-import { holds } from "../../../scenario.ts";
+import { drawNetwork } from "../../../engine/fuzz/draw-network.ts";
+import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";
+import { holds } from "../../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../dynamodb.ts";
 import {
   combineFeatures,

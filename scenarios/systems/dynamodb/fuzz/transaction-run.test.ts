@@ -3,8 +3,8 @@ import { dynamodbChecks } from "../../../../properties/dynamodb/checks.ts";
 import { readTransactionsAreValidated } from "../../../../properties/dynamodb/detailed-invariants/read-transactions-are-validated.ts";
 import { underTest } from "../../../../properties/system-checks.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
-import { fuzzScenario } from "../../../fuzz/fuzz-scenario.ts";
-import { runScenario } from "../../../run.ts";
+import { fuzzScenario } from "../../../engine/fuzz/fuzz-scenario.ts";
+import { runScenario } from "../../../engine/run.ts";
 import { drawTransactionRun } from "./transaction-run.ts";
 
 const checks = { ...dynamodbChecks, invariants: [readTransactionsAreValidated] };

@@ -4,9 +4,14 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import type { ReplicaSetup } from "../../../../sim/systems/dynamodb/replication-group/setup.ts";
 import { changed } from "../../../../sim/systems/dynamodb/settings.ts";
-import { timer } from "../../../step-scripts/clock.ts";
-import { type Actor, addActor, type Stage, start } from "../../../step-scripts/hand-kernel.ts";
-import { settle } from "../../../step-scripts/settle.ts";
+import { timer } from "../../../engine/step-scripts/clock.ts";
+import {
+  type Actor,
+  addActor,
+  type Stage,
+  start,
+} from "../../../engine/step-scripts/hand-kernel.ts";
+import { settle } from "../../../engine/step-scripts/settle.ts";
 
 /**
  * `group a b c leader=a`: a new group, silently brought to where a serves and everybody knows it;

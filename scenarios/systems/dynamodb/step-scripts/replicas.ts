@@ -1,8 +1,8 @@
 /** DynamoDB's replicas in step scripts: every command, with an example of its use. */
 
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { sharedCommands } from "../../../step-scripts/commands.ts";
-import type { ScriptedRole } from "../../../step-scripts/run-script.ts";
+import { sharedCommands } from "../../../engine/step-scripts/commands.ts";
+import type { ScriptedRole } from "../../../engine/step-scripts/run-script.ts";
 import { group } from "./group.ts";
 import { again, drain, get, put, remove, update } from "./requests.ts";
 import { showLeases, showState } from "./show-state.ts";

@@ -4,8 +4,8 @@ import type { Get, PlainRequest, RequestId, Write } from "../../../../sim/client
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Condition, Value } from "../../../../sim/parts/condition.ts";
 import type { Forward } from "../../../../sim/systems/dynamodb/messages/path.ts";
-import { happen, type Stage } from "../../../step-scripts/hand-kernel.ts";
-import { runningActor } from "../../../step-scripts/words.ts";
+import { happen, type Stage } from "../../../engine/step-scripts/hand-kernel.ts";
+import { runningActor } from "../../../engine/step-scripts/words.ts";
 
 const router = "router" as Address;
 const bytes = 100;

@@ -1,6 +1,6 @@
 import test from "ava";
-import { runScript } from "../../../step-scripts/run-script.ts";
-import { formatScript, parseScript } from "../../../step-scripts/script.ts";
+import { runScript } from "../../../engine/step-scripts/run-script.ts";
+import { formatScript, parseScript } from "../../../engine/step-scripts/script.ts";
 import { replicas } from "./replicas.ts";
 
 const run = (...blocks: string[]): string =>

@@ -5,8 +5,8 @@ import { entriesOf } from "../../../../sim/parts/bucket-map.ts";
 import { recordsBetween } from "../../../../sim/parts/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { type Actor, type Stage, say } from "../../../step-scripts/hand-kernel.ts";
-import { actorNamed, runningActor, timeText } from "../../../step-scripts/words.ts";
+import { type Actor, type Stage, say } from "../../../engine/step-scripts/hand-kernel.ts";
+import { actorNamed, runningActor, timeText } from "../../../engine/step-scripts/words.ts";
 
 /** `state a`, `state a b`: role and ballot, how far it is, its log and its items. */
 export function showState(stage: Stage, names: readonly string[]): void {

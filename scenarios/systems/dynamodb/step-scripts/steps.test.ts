@@ -6,8 +6,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { groupBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
-import { runScript } from "../../../step-scripts/run-script.ts";
-import { commandsOf, formatScript, parseScript } from "../../../step-scripts/script.ts";
+import { runScript } from "../../../engine/step-scripts/run-script.ts";
+import { commandsOf, formatScript, parseScript } from "../../../engine/step-scripts/script.ts";
 import { replicas } from "./replicas.ts";
 
 const folder = new URL("./", import.meta.url);

@@ -1,5 +1,5 @@
 import test from "ava";
-import { zipfOf } from "../../../client/zipf.ts";
+import { zipfOf } from "../../../client/workload/zipf.ts";
 import { configure } from "../config.ts";
 import { onAskTokens } from "./global-admission-control.ts";
 import {

@@ -1,7 +1,7 @@
 import test from "ava";
 import { archiveIsWhole } from "../../../../properties/dynamodb/finals/archive-is-whole.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
-import { checksumOf } from "../replication-group/checksum.ts";
+import { checksumOf } from "../replication-group/healing/checksum.ts";
 import { type ArchiveState, archive } from "./archive.ts";
 
 const segmentOf = (from: number, to: number) => {

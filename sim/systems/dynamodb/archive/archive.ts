@@ -10,7 +10,7 @@ import { describe } from "../describe.ts";
 import type { ArchiveSegment, AskArchived, Segment } from "../messages/healing.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { DynamoMessage } from "../messages.ts";
-import { checksumOf } from "../replication-group/checksum.ts";
+import { checksumOf } from "../replication-group/healing/checksum.ts";
 
 /** A segment with what it holds. */
 export interface Stored {

@@ -1,8 +1,8 @@
 import test from "ava";
-import type { DescribedTable } from "../../../../scenarios/described/table.ts";
-import myTable from "../../../../scenarios/my-table.ts";
-import { runScenario } from "../../../../scenarios/run.ts";
-import { underToldLoad } from "../../../../scenarios/runner/under-told-load.ts";
+import myTable from "../../../../scenarios/catalog/general/my-table.ts";
+import { underToldLoad } from "../../../../scenarios/engine/overrides/workload-overrides.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import type { DescribedTable } from "../../../../scenarios/inputs/tables/table.ts";
 import { seconds } from "../../../kernel/time.ts";
 
 /** Ten minutes in one: as much as is published, at a tenth. */

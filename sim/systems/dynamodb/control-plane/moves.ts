@@ -1,7 +1,7 @@
 /**
  * A storage node that is too busy is relieved of a replica: `balancing.ts` says which goes where. The
  * group's leader carries it out as it heals: it has a storage replica built on the new node, takes
- * it in, and then lets the old one go (`replication-group/moving.ts`).
+ * it in, and then lets the old one go (`replication-group/healing/moving.ts`).
  *
  * Which moves are under way is in memory alone. After a crash busy nodes ask anew, and a group that
  * has one member too many lets the last to come go.

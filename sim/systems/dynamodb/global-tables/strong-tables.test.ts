@@ -1,12 +1,12 @@
 import test from "ava";
 import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { runScenario } from "../../../../scenarios/run.ts";
-import { holds, reached, scenario } from "../../../../scenarios/scenario.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
-import { poisson } from "../../../client/arrivals.ts";
-import { uniformKeys } from "../../../client/keys.ts";
-import { openLoop } from "../../../client/workload.ts";
+import { poisson } from "../../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../../client/workload/keys.ts";
+import { openLoop } from "../../../client/workload/workload.ts";
 import { zoneOutage } from "../../../faults/zone-outage.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { overRegions } from "../hardware.ts";

@@ -3,13 +3,13 @@
 import test from "ava";
 import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
 import { streamIsExact } from "../../../../properties/dynamodb/invariants/stream-is-exact.ts";
-import { runScenario } from "../../../../scenarios/run.ts";
-import { holds, scenario, type Tenant } from "../../../../scenarios/scenario.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import { holds, scenario, type Tenant } from "../../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
-import { poisson } from "../../../client/arrivals.ts";
-import { uniformKeys } from "../../../client/keys.ts";
-import type { Mix } from "../../../client/mix.ts";
-import { openLoop } from "../../../client/workload.ts";
+import { poisson } from "../../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../../client/workload/keys.ts";
+import type { Mix } from "../../../client/workload/mix.ts";
+import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { overRegions } from "../hardware.ts";
 

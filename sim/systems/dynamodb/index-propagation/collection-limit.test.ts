@@ -1,12 +1,12 @@
 import test from "ava";
 import { collectionsWithinLimit } from "../../../../properties/dynamodb/finals/collections-within-limit.ts";
-import { holds, scenario } from "../../../../scenarios/scenario.ts";
+import { holds, scenario } from "../../../../scenarios/engine/scenario.ts";
+import { simulate } from "../../../../scenarios/engine/testing/simulate.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
-import { simulate } from "../../../../scenarios/testing/simulate.ts";
-import { poisson } from "../../../client/arrivals.ts";
-import { uniformKeys } from "../../../client/keys.ts";
-import { drawnSorts } from "../../../client/sort-keys.ts";
-import { openLoop } from "../../../client/workload.ts";
+import { poisson } from "../../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../../client/workload/keys.ts";
+import { drawnSorts } from "../../../client/workload/sort-keys.ts";
+import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { region } from "../hardware.ts";
 

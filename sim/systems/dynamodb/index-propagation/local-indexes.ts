@@ -17,7 +17,7 @@ import { collectionOf } from "../../../parts/primary-key.ts";
 import type { Item } from "../messages/records.ts";
 import { documentOutcome } from "../replication-group/document-writes.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
-import { waitingParts } from "../replication-group/waiting-parts.ts";
+import { waitingParts } from "../replication-group/transactions/waiting-parts.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";
 import { type Image, keyOfEntry, shownBy } from "./entries.ts";
 import type { Locals } from "./locals.ts";

@@ -11,10 +11,10 @@ import type { ReplicaEffects } from "../messages.ts";
 import { applyTable } from "../table-life/at-replicas.ts";
 import { announceRoute } from "./announce.ts";
 import { applyFollowed, followedByAll } from "./followed.ts";
+import { takeSum } from "./healing/take-sum.ts";
 import { groupOf, noteDelete } from "./membership.ts";
 import { applySplit } from "./split-off.ts";
 import { buggy, isLeading, type ReplicaState } from "./state.ts";
-import { takeSum } from "./take-sum.ts";
 
 /** Takes a committed record: into the B-tree, or into what the group is. */
 export function applyRecord(state: ReplicaState, record: LogRecord, effects: ReplicaEffects): void {

@@ -6,18 +6,18 @@ import { onGroupMessage } from "../../../parts/consensus/member.ts";
 import { onAskLogPosition, onLogPosition } from "../global-tables/reading-here.ts";
 import type { ReplicaEffects, ReplicaMessage } from "../messages.ts";
 import { onTableIs } from "../table-life/at-replicas.ts";
-import { onArchived } from "./archiving.ts";
-import { onCopy } from "./copying.ts";
 import { onLeaderNodeSilent, onUncovered } from "./delegation.ts";
 import { inGroup } from "./group.ts";
 import { onDrain } from "./hand-over.ts";
-import { onCalledOff, onJoinPart } from "./join.ts";
-import { onJoin } from "./log-replica.ts";
-import { onMoveReplica } from "./moving.ts";
-import { onScrubbed } from "./scrub.ts";
+import { onArchived } from "./healing/archiving.ts";
+import { onCopy } from "./healing/copying.ts";
+import { onCalledOff, onJoinPart } from "./healing/join.ts";
+import { onJoin } from "./healing/log-replica.ts";
+import { onMoveReplica } from "./healing/moving.ts";
+import { onRemoved } from "./healing/non-members.ts";
+import { onScrubbed } from "./healing/scrub.ts";
 import { onSplitAt } from "./split.ts";
 import type { ReplicaState } from "./state.ts";
-import { onRemoved } from "./strangers.ts";
 
 export function onPeer(
   state: ReplicaState,

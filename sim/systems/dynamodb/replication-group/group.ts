@@ -18,14 +18,14 @@ import type { ReplicaEffects } from "../messages.ts";
 import { announceRoute } from "./announce.ts";
 import { answerPending } from "./answers.ts";
 import { applyRecord, checkpointIfDue } from "./apply.ts";
-import { sendCopy } from "./copying.ts";
 import { isQuiet, leaveToNodes, mayDelegate, noteCovered, takeBack } from "./delegation.ts";
 import { followLog } from "./following-the-log.ts";
+import { sendCopy } from "./healing/copying.ts";
 import { reportSize } from "./partition-size.ts";
-import { closeBefore } from "./read-timestamps.ts";
 import type { ReplicaState } from "./state.ts";
 import { stopLeading } from "./stop-leading.ts";
-import { unfinished } from "./together.ts";
+import { closeBefore } from "./transactions/read-timestamps.ts";
+import { unfinished } from "./transactions/single-partition-transaction.ts";
 
 const store: Store<LogRecord> = {
   firstRecord: (lsn, ballot) => ({

@@ -6,11 +6,11 @@ import { countGone } from "../index-propagation/gone-entries.ts";
 import { armPurge } from "../index-propagation/purging.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { armExpiry } from "../time-to-live/removing.ts";
-import { archiveIfLarge, armArchiving } from "./archiving.ts";
 import { followLog } from "./following-the-log.ts";
-import { endJoining } from "./join.ts";
-import { armHealing } from "./log-replica.ts";
-import { armScrub } from "./scrub.ts";
+import { archiveIfLarge, armArchiving } from "./healing/archiving.ts";
+import { endJoining } from "./healing/join.ts";
+import { armHealing } from "./healing/log-replica.ts";
+import { armScrub } from "./healing/scrub.ts";
 import type { ReplicaState } from "./state.ts";
 
 export function keepHouse(state: ReplicaState, at: LocalTime, effects: ReplicaEffects): void {

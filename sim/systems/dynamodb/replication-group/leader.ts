@@ -24,7 +24,6 @@ import { isLeaving, refuse, whyRefuse } from "./lease.ts";
 import { answerOnceCommitted, logWrite, newest } from "./log-write.ts";
 import type { AnyWrite, Found, Outcome } from "./outcome.ts";
 import { outcomeOf } from "./outcomes.ts";
-import { madeOf } from "./stamping.ts";
 import { buggy, type ReplicaState } from "./state.ts";
 import {
   asFound,
@@ -34,6 +33,7 @@ import {
   outcomeIn,
   turnsAway,
 } from "./table-features.ts";
+import { madeOf } from "./transactions/stamping.ts";
 import { chargeOf, unitsOf, unitsOfRefusal } from "./write-units.ts";
 
 /** Logs a write and starts replicating it; or refuses, at once or when what it saw is committed. */

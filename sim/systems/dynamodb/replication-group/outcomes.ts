@@ -9,9 +9,9 @@ import type { Extras } from "../messages/records.ts";
 import { leavesTooMuch } from "../request-path/validation.ts";
 import { documentOutcome } from "./document-writes.ts";
 import type { AnyWrite, Found, Outcome, SingleWrite } from "./outcome.ts";
-import { lookedAt, passingWrite } from "./relaxations.ts";
-import { nextTimestamp, type Stamping, stamped } from "./stamping.ts";
-import { partOutcome } from "./transaction-parts.ts";
+import { lookedAt, passingWrite } from "./transactions/relaxations.ts";
+import { nextTimestamp, type Stamping, stamped } from "./transactions/stamping.ts";
+import { partOutcome } from "./transactions/transaction-parts.ts";
 
 const conditionFailed: Outcome = { kind: "refused", reason: "condition-failed" };
 const tooLarge: Outcome = { kind: "refused", reason: "item-too-large" };

@@ -6,7 +6,7 @@ import { finishRecovery } from "../../../parts/consensus/recovery.ts";
 import type { DiskRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { inGroup } from "./group.ts";
-import { beReady } from "./join.ts";
+import { beReady } from "./healing/join.ts";
 import type { ReplicaState } from "./state.ts";
 
 export function onPersisted(

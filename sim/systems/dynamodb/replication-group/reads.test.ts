@@ -7,7 +7,7 @@ import type { PreparedPart, ReadPart, Timestamp, TransactionId } from "../messag
 import { timestampAt } from "../transactions/timestamps.ts";
 import { inGroup } from "./group.ts";
 import { leading, responses } from "./leading.test-helper.ts";
-import { closeBefore } from "./read-timestamps.ts";
+import { closeBefore } from "./transactions/read-timestamps.ts";
 
 const item = { table: "orders", key: "k" };
 const put = (request: number, value: string): Put => ({

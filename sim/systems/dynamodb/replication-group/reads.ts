@@ -21,11 +21,11 @@ import type { ReplicaEffects } from "../messages.ts";
 import { isLeaving, refuse, whyRefuse } from "./lease.ts";
 import { answerPage } from "./pages.ts";
 import type { PendingRead } from "./parts-of-state.ts";
-import { isFromTheFuture, noteReading } from "./read-timestamps.ts";
-import { noteStalled } from "./stalled.ts";
-import { lastTimestamp, madeOf, stampingOf } from "./stamping.ts";
 import { buggy, type ReplicaState } from "./state.ts";
-import { waitingParts } from "./waiting-parts.ts";
+import { isFromTheFuture, noteReading } from "./transactions/read-timestamps.ts";
+import { noteStalled } from "./transactions/stalled.ts";
+import { lastTimestamp, madeOf, stampingOf } from "./transactions/stamping.ts";
+import { waitingParts } from "./transactions/waiting-parts.ts";
 
 export function onRead(
   state: ReplicaState,

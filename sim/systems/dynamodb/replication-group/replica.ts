@@ -24,6 +24,7 @@ import { onStreamKept } from "../streams/follow-stream.ts";
 import { answerPending } from "./answers.ts";
 import { noteNodeLease } from "./delegation.ts";
 import { onPeer } from "./from-peers.ts";
+import { turnedAway } from "./healing/non-members.ts";
 import { keepHouse } from "./housekeeping.ts";
 import { onWrite } from "./leader.ts";
 import { refuse } from "./lease.ts";
@@ -33,9 +34,8 @@ import { onFetched, onRead, onReadPart } from "./reads.ts";
 import { startReplica } from "./restart.ts";
 import type { ReplicaSetup } from "./setup.ts";
 import { buggy, type ReplicaState } from "./state.ts";
-import { turnedAway } from "./strangers.ts";
 import { onTimer } from "./timers.ts";
-import { onWriteTogether } from "./together.ts";
+import { onWriteTogether } from "./transactions/single-partition-transaction.ts";
 
 export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup> = {
   name: "replica",

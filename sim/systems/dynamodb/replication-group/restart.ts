@@ -15,7 +15,7 @@ import type { ReplicaEffects } from "../messages.ts";
 import { announceRoute } from "./announce.ts";
 import { freshState } from "./fresh-state.ts";
 import { inGroup } from "./group.ts";
-import { beginJoining } from "./join.ts";
+import { beginJoining } from "./healing/join.ts";
 import { adoptGroup } from "./membership.ts";
 import type { ReplicaSetup } from "./setup.ts";
 import { buggy, type ReplicaState } from "./state.ts";

@@ -27,7 +27,7 @@ import { doorOf, replicaOn } from "../tables.ts";
 import { announceRoute, tellNode } from "./announce.ts";
 import type { ReplicaSetup } from "./setup.ts";
 import { buggy, memberOf, type ReplicaState } from "./state.ts";
-import { sendBackWaiting } from "./waiting-writes.ts";
+import { sendBackWaiting } from "./transactions/waiting-writes.ts";
 
 export type Split = Extract<Order, { kind: "split" }>;
 

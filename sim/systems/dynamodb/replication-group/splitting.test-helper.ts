@@ -5,12 +5,12 @@ import { routesConverge } from "../../../../properties/dynamodb/finals/routes-co
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
 import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { runScenario } from "../../../../scenarios/run.ts";
-import { holds, reached, type Scenario, scenario } from "../../../../scenarios/scenario.ts";
+import { runScenario } from "../../../../scenarios/engine/run.ts";
+import { holds, reached, type Scenario, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../../../scenarios/systems/dynamodb.ts";
-import { poisson } from "../../../client/arrivals.ts";
-import { uniformKeys } from "../../../client/keys.ts";
-import { openLoop } from "../../../client/workload.ts";
+import { poisson } from "../../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../../client/workload/keys.ts";
+import { openLoop } from "../../../client/workload/workload.ts";
 import type { FaultSpec } from "../../../faults/schedule.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { System } from "../../../kernel/system.ts";

@@ -4,7 +4,7 @@ import { stopPropagating } from "../index-propagation/sending-entries.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { endDelegatedLease } from "./delegation.ts";
 import type { ReplicaState } from "./state.ts";
-import { sendBackWaiting } from "./waiting-writes.ts";
+import { sendBackWaiting } from "./transactions/waiting-writes.ts";
 
 /** Those who wait for an answer learn that nobody knows what became of their write. */
 export function stopLeading(state: ReplicaState, effects: ReplicaEffects): void {

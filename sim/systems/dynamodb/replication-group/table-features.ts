@@ -17,10 +17,10 @@ import { documentOutcome } from "./document-writes.ts";
 import { type AnyWrite, type Found, isSingleWrite, type Outcome } from "./outcome.ts";
 import { outcomeOf } from "./outcomes.ts";
 import type { WaitingWrite } from "./parts-of-state.ts";
-import { noteStalled } from "./stalled.ts";
-import { stampingOf } from "./stamping.ts";
 import { buggy, type ReplicaState } from "./state.ts";
-import { letWait, mayWait, noLongerWaiting } from "./waiting-writes.ts";
+import { noteStalled } from "./transactions/stalled.ts";
+import { stampingOf } from "./transactions/stamping.ts";
+import { letWait, mayWait, noLongerWaiting } from "./transactions/waiting-writes.ts";
 
 /** A write at the leader, with what stands under its key. */
 export interface Asked {

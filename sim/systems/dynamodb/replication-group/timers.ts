@@ -9,14 +9,14 @@ import type { DiskRecord } from "../messages/records.ts";
 import type { DynamoMessage, ReplicaEffects } from "../messages.ts";
 import { onStreamTimer } from "../streams/follow-stream.ts";
 import { onExpiryTimer } from "../time-to-live/removing.ts";
-import { onArchiveTimer } from "./archiving.ts";
 import { followLog } from "./following-the-log.ts";
 import { inGroup } from "./group.ts";
-import { onJoinTimer } from "./join.ts";
-import { onHealTimer } from "./log-replica.ts";
+import { onArchiveTimer } from "./healing/archiving.ts";
+import { onJoinTimer } from "./healing/join.ts";
+import { onHealTimer } from "./healing/log-replica.ts";
+import { onScrubTimer } from "./healing/scrub.ts";
 import { onFollowedTimer } from "./note-followed.ts";
 import { onStandFirst } from "./restart.ts";
-import { onScrubTimer } from "./scrub.ts";
 import type { ReplicaState } from "./state.ts";
 
 export function onTimer(

@@ -3,7 +3,7 @@
 import test from "ava";
 import { crash } from "../../../faults/crash.ts";
 import { faultOf } from "../../../faults/schedule.ts";
-import { constant } from "../../../kernel/distribution.ts";
+import { constant } from "../../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import { createSimulation, type Simulation } from "../../../kernel/simulation.ts";
 import { at, type Duration, ms, seconds } from "../../../kernel/time.ts";

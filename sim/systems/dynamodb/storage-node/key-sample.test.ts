@@ -1,6 +1,6 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { exp, ln } from "../../../kernel/exact-math.ts";
+import { exp, ln } from "../../../kernel/random/exact-math.ts";
 import {
   defaultSplitRules,
   emptySample,

@@ -1,12 +1,12 @@
 import test from "ava";
 import { expiredItemsAreGone } from "../../../../properties/dynamodb/finals/expired-items-are-gone.ts";
 import { replicasConverge } from "../../../../properties/dynamodb/finals/replicas-converge.ts";
-import { holds, reached, scenario } from "../../../../scenarios/scenario.ts";
+import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";
+import { simulate } from "../../../../scenarios/engine/testing/simulate.ts";
 import { type FleetOptions, fleet } from "../../../../scenarios/systems/dynamodb.ts";
-import { simulate } from "../../../../scenarios/testing/simulate.ts";
-import { poisson } from "../../../client/arrivals.ts";
-import { uniformKeys } from "../../../client/keys.ts";
-import { openLoop } from "../../../client/workload.ts";
+import { poisson } from "../../../client/workload/arrivals.ts";
+import { uniformKeys } from "../../../client/workload/keys.ts";
+import { openLoop } from "../../../client/workload/workload.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import { region } from "../hardware.ts";
 

@@ -3,7 +3,7 @@
  * written in between, what was read was true at one instant. Nothing is written, nothing is locked.
  *
  * With `readsInOneRound` (§4) it has a timestamp, and one round will do: leaders answer if the item is as
- * it was then, and see to it that it stays so (`replication-group/read-timestamps.ts`).
+ * it was then, and see to it that it stays so (`replication-group/transactions/read-timestamps.ts`).
  */
 
 import type { Response, TransactGet } from "../../../client/operation.ts";
@@ -11,7 +11,7 @@ import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/primary-key.ts";
 import type { Charge } from "../charge.ts";
-import { readsLeaveTimestamps } from "../replication-group/read-timestamps.ts";
+import { readsLeaveTimestamps } from "../replication-group/transactions/read-timestamps.ts";
 import { ask } from "./asking.ts";
 import {
   type About,

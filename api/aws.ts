@@ -1,0 +1,6 @@
+/** What `import ... from "quorate/aws"` gives: your own code on a simulated DynamoDB. */
+
+export { everySeedPasses, FailedSeed, type SeedsOptions } from "../aws/clock/every-seed-passes.ts";
+export type { Clock, Program, World } from "../aws/clock/run-program.ts";
+export type { SdkConfiguration } from "../aws/clock/sdk.ts";
+export { type SimulatedOptions, simulatedDynamoDB } from "../aws/clock/simulated-dynamodb.ts";

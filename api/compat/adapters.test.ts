@@ -1,0 +1,56 @@
+/** The adapters for released names must work, not only exist. */
+
+import { readFileSync } from "node:fs";
+import test from "ava";
+import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
+import { prepare } from "../../scenarios/engine/runner/prepare.ts";
+import { watchAgain } from "../../scenarios/engine/runner/watch-again.ts";
+import { formatScript, parseScript } from "../../scenarios/engine/step-scripts/script.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { explore, groupOf } from "./exploring.ts";
+import { recordPostures } from "./recorders.ts";
+import { partiesOf } from "./running.ts";
+import { runScript } from "./steps.ts";
+
+const assembleLeaderCrash = () => prepare(leaderCrash, { seed: 1, changes: {} })[0]!.assembled;
+
+test("explore accepts a list of DynamoDB replicas and finds an injected bug", (t) => {
+  const search = (changes: Readonly<Record<string, string>>) =>
+    explore(groupOf(leaderCrash, 3, changes), {
+      operations: 1,
+      bounds: { crashes: 0, losses: 0, firings: 0 },
+      limit: { depth: 1_000, states: 100_000 },
+      order: "sent",
+    });
+  t.is(search({}).broken, undefined);
+  t.truthy(search({ bug: "ack-before-quorum" }).broken);
+});
+
+test("runScript runs a DynamoDB step script without naming the system", (t) => {
+  const text = readFileSync(
+    new URL(
+      "../../scenarios/systems/dynamodb/step-scripts/a-ballot-is-proposed-once.txt",
+      import.meta.url,
+    ),
+    "utf8",
+  );
+  t.is(formatScript(runScript(parseScript(text))), text);
+});
+
+test("partiesOf lists the clients as seats", (t) => {
+  const [party] = partiesOf({
+    zones: [{ name: "a", machines: 1, clients: 2 }],
+    workload: leaderCrash.workload,
+    tenants: [],
+    settings: assembleLeaderCrash().clientSettings,
+    loadEnds: seconds(1),
+  });
+  t.is(party?.seats.length, 2);
+});
+
+test("recordPostures reports the statuses of the replicas", (t) => {
+  const assembled = assembleLeaderCrash();
+  const recorder = recordPostures(assembled.system, assembled.deployment);
+  watchAgain(assembled, 1, [{ recorder, until: seconds(1) }]);
+  t.true(recorder.postures(seconds(1)).some(({ as }) => as === "follower"));
+});

@@ -1,0 +1,19 @@
+import { cassandraChecks } from "../../properties/cassandra/checks.ts";
+import { activePlanExists } from "../../properties/dns-2025/invariants/active-plan-exists.ts";
+import { dynamoChecks } from "../../properties/dynamo/checks.ts";
+import { invariants } from "../../properties/dynamodb/every-invariant.ts";
+import { messagesConserved } from "../../properties/invariants/messages-conserved.ts";
+import { mongodbChecks } from "../../properties/mongodb/checks.ts";
+import type { Invariant } from "../../properties/property.ts";
+import { relationalChecks } from "../../properties/relational/checks.ts";
+
+/** @deprecated Each system names its own invariants: see `system-checks.ts`. */
+export const alwaysOn: readonly Invariant[] = [
+  ...invariants,
+  ...dynamoChecks.invariants,
+  ...cassandraChecks.invariants,
+  ...mongodbChecks.invariants,
+  ...relationalChecks.invariants,
+  activePlanExists,
+  messagesConserved,
+];

@@ -1,0 +1,34 @@
+/** What programs written against an earlier release call does what it did. */
+
+import test from "ava";
+import type { RequestId } from "../../sim/client/operation.ts";
+import { emptyStore } from "../../sim/parts/item-store.ts";
+import { meteredAnswer as respond } from "../../sim/parts/metered-answer.ts";
+import { readerFor, rowOf, splitCsvLine, timesOutOfOrder } from "./simulator.ts";
+
+test("lines of a log are read one by one", (t) => {
+  t.deepEqual(splitCsvLine('a,"b,c",d'), ["a", "b,c", "d"]);
+  const header = "time,operation,key,bytes";
+  const reader = readerFor([header, "0,get,a,10"]);
+  t.like(reader, { format: "csv", hasHeader: true });
+  t.like(reader.read("1.5,set,b,20"), { time: 1_500_000, operation: "put", key: "b", bytes: 20 });
+  t.regex(String(reader.read("1.5,juggle,b,20")), /unknown operation "juggle"/);
+  const json = readerFor(['{"time":0,"op":"get","key":"a"}']);
+  t.like(json.read('{"time":2,"op":"get","key":"c"}'), { time: 2_000_000, key: "c" });
+  t.is(json.read("2"), "not a JSON object");
+  t.is(
+    rowOf(() => undefined, "s"),
+    "the time is missing",
+  );
+});
+
+test("a time that steps back is found, and one that leaps ahead", (t) => {
+  const seconds = [0, 1, 50, 2, 3, 1].map((second) => second * 1e6);
+  t.deepEqual([...timesOutOfOrder(seconds, 1e6).keys()], [2, 5]);
+});
+
+test("a table answers", (t) => {
+  const request = 1 as RequestId;
+  const get = { kind: "get", request, key: "a", consistency: "strong" } as const;
+  t.like(respond(emptyStore(), get), { kind: "done", request });
+});

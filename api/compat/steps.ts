@@ -1,0 +1,13 @@
+/** Adapters for `quorate/scenarios/steps/*`, which supported only DynamoDB. */
+
+import { runCommand as runKnown } from "../../scenarios/engine/step-scripts/commands.ts";
+import type { Stage } from "../../scenarios/engine/step-scripts/hand-kernel.ts";
+import { runScript as runKnownScript } from "../../scenarios/engine/step-scripts/run-script.ts";
+import type { Script } from "../../scenarios/engine/step-scripts/script.ts";
+import { replicas } from "../../scenarios/systems/dynamodb/step-scripts/replicas.ts";
+
+export const { commands } = replicas;
+
+export const runCommand = (stage: Stage, line: string): void => runKnown(stage, commands, line);
+
+export const runScript = (script: Script): Script => runKnownScript(script, replicas);

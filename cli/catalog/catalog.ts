@@ -1,0 +1,81 @@
+import { readdirSync } from "node:fs";
+import { basename, extname } from "node:path";
+import { scenarioAliases } from "../../scenarios/catalog/aliases.ts";
+import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import type { Io } from "../io.ts";
+import { nearest } from "../nearest.ts";
+import { UsageError } from "../usage-error.ts";
+import { loadOwn } from "./user-scenario/load.ts";
+import { isFile } from "./user-scenario/path.ts";
+
+/**
+ * Loads every scenario of the catalog, in order of name.
+ *
+ * @throws Error if a scenario's name differs from its file name
+ */
+export async function allScenarios(io: Pick<Io, "scenarios">): Promise<readonly Scenario[]> {
+  const found: Scenario[] = [];
+  for (const [name, file] of listScenarioFiles(io.scenarios)) {
+    const scenario = await load(file, name);
+    if (scenario !== undefined) found.push(scenario);
+  }
+  return found;
+}
+
+/**
+ * The scenario of this name, or in this file of the user's, where a directory says which.
+ *
+ * @throws UsageError with the nearest name when there is none
+ */
+export async function findScenario(
+  io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined },
+  name: string,
+): Promise<Scenario> {
+  if (name.startsWith(fuzzPrefix)) {
+    const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
+    return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
+  }
+  if (isFile(name) && io.directory !== undefined) return loadOwn(io.directory, name);
+  const currentName = scenarioAliases.get(name) ?? name;
+  const file = listScenarioFiles(io.scenarios).get(currentName);
+  const scenario = file && (await load(file, currentName));
+  // An alias stays the run's name, because output folders, JSON fields and config hashes contain it.
+  if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
+  if (/[/\\]/.test(name)) {
+    throw new UsageError(`the file is "${name}": expected a name that ends in .mjs, .js or .ts`);
+  }
+  const { fuzzGenerators } = await import("../../scenarios/engine/fuzz/databases.ts");
+  if (fuzzGenerators.has(name)) {
+    throw new UsageError(
+      `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
+    );
+  }
+  const all = (await allScenarios(io)).map((each) => each.name);
+  const near = nearest(name, all);
+  const instead =
+    near === undefined
+      ? `expected one of the ${all.length} that \`quorate list\` shows`
+      : `did you mean ${near}? \`quorate list\` shows all ${all.length}`;
+  throw new UsageError(`unknown scenario "${name}": ${instead}`);
+}
+
+/** The files that may export a scenario, by name and in order of name. */
+export function listScenarioFiles(folder: URL): ReadonlyMap<string, URL> {
+  // The extension is .ts in a checkout and .js in the build.
+  const extension = extname(import.meta.url);
+  const entries = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((path) => path.endsWith(extension))
+    .map((path) => [basename(path, extension), new URL(path, folder)] as const)
+    .filter(([name]) => /^[a-z0-9-]+$/.test(name));
+  return new Map(entries.sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+async function load(file: URL, name: string): Promise<Scenario | undefined> {
+  const { default: exported } = (await import(file.href)) as { default?: Scenario };
+  if (exported === undefined) return undefined;
+  if (exported.name !== name) {
+    throw new Error(`the scenario in ${name} calls itself "${exported.name}"`);
+  }
+  return exported;
+}

@@ -1,0 +1,117 @@
+/** Scenarios in files of the user's own run like those that come with the package. */
+
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { desk } from "../../commands.test-helper.ts";
+
+test("the manual's scenario runs as it stands", async (t) => {
+  const page = readFileSync(new URL("../../../docs/command-line.md", import.meta.url), "utf8");
+  const [, code = ""] = /^```js\n([\s\S]*?)^```$/m.exec(page) ?? [];
+  const { type } = lab(t, { "mine.mjs": code });
+  const { code: ended, err } = await type("run", "./mine.mjs", "--seed", "1", "--no-report");
+  t.is(ended, 0, err);
+});
+
+const mine = `import { acknowledgedWritesSurvive, dynamodb, holds, openLoop, poisson } from "quorate";
+import { region, scenario, seconds, uniformKeys } from "quorate";
+
+export default scenario({
+  name: "mine",
+  topology: { zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })), ...region },
+  workload: openLoop({ arrivals: poisson({ perSecond: 20 }), writes: 0.5, keys: uniformKeys({ keys: 5 }) }),
+  faults: [],
+  duration: seconds(1),
+  cases: [{ system: dynamodb(), expect: [holds(acknowledgedWritesSurvive)] }],
+});
+`;
+
+/** A folder with the package installed, and commands typed there. */
+function lab(t: ExecutionContext, files: Readonly<Record<string, string>>) {
+  const { directory } = consumer(t);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  return desk(t).with({ directory });
+}
+
+test("a file's scenario runs, is kept, and is replayed by what its run says", async (t) => {
+  const { type, directory } = lab(t, { "mine.mjs": mine, "mine.ts": mine });
+  const run = await type("run", "./mine.mjs", "--seed", "1");
+  t.is(run.code, 0, run.err);
+  t.regex(run.out, /\nreplay: npx quorate run \.\/mine\.mjs --seed 1\n$/);
+  t.deepEqual(readdirSync(join(directory, "store")), ["mine"]);
+  t.regex((await type("replay", "store/mine/latest", "--quiet")).out, /^identical/);
+  t.regex((await type("trace", "mine.mjs", "--seed", "1")).out, /^# mine\.mjs, seed 1\n/);
+  t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
+});
+
+test("workers of a sweep load it, and what breaks is shrunk [long]", async (t) => {
+  const { type, directory } = lab(t, { "mine.mjs": mine });
+  const flags = ["--bug", "ack-before-quorum"];
+  const swept = await type("sweep", "./mine.mjs", "--seeds", "1..2", "--jobs", "2", ...flags);
+  t.is(swept.code, 1, swept.err);
+  t.regex(swept.out, /verdict: broken/);
+  const [, file = ""] = /replay: npx quorate replay (\S+)/.exec(swept.out) ?? [];
+  const { scenario } = JSON.parse(readFileSync(join(directory, file), "utf8"));
+  t.is(scenario, "./mine.mjs");
+  t.regex((await type("replay", file, "--quiet")).out, /^reproduced/);
+});
+
+const wrong: readonly (readonly [string, string, RegExp])[] = [
+  [
+    "a slip of the pen",
+    mine.replace("seconds(1),", "seconds(1"),
+    /^quorate: mine\.mjs:9: SyntaxError: missing \)/,
+  ],
+  [
+    "an unknown name",
+    mine.replace("seconds(1)", "second(1)"),
+    /mine\.mjs:9: ReferenceError: second is/,
+  ],
+  [
+    "a module that is not there",
+    `import "nobody-has-this";\n${mine}`,
+    /mine\.mjs:1: cannot find nobody/,
+  ],
+  ["no default export", mine.replace("default", "const x ="), /expected `export default scenario/],
+  ["a part missing", mine.replace("duration", "length"), /is no scenario: expected `duration`/],
+  ["a system in place of a scenario", "export default 7;", /is no scenario: expected `topology`/],
+  [
+    "a misspelt fault",
+    mine.replace("faults: []", 'faults: [{ kind: "crush", machine: "a" }]'),
+    /mine\.mjs: Fault 1: there is no kind "crush"; the nearest is "crash"/,
+  ],
+  [
+    "a promise of no kind",
+    mine.replace("acknowledgedWritesSurvive)]", '{ kind: "histori", name: "p" })]'),
+    /The property "p" has the kind "histori"; the nearest that exists is "history"/,
+  ],
+  [
+    "a judge that fails while it runs",
+    mine.replace(
+      "acknowledgedWritesSurvive)]",
+      '{ kind: "history", name: "p",\n judge: () => nobody.knows })]',
+    ),
+    /^quorate: mine\.mjs:11: ReferenceError: nobody is not defined\n$/,
+  ],
+];
+
+for (const [what, text, sentence] of wrong) {
+  test(`${what} is told as the file's mistake`, async (t) => {
+    const { type } = lab(t, { "mine.mjs": text });
+    const { code, err } = await type("run", "./mine.mjs", "--no-report", "--quiet");
+    t.regex(err, sentence);
+    t.is(code, 254);
+  });
+}
+
+test("a file that is not there is named", async (t) => {
+  const { code, err } = await desk(t).type("run", "./mine.mjs");
+  t.deepEqual([code, err], [254, "quorate: cannot read ./mine.mjs: there is no such file\n"]);
+});
+
+test("a path that cannot be a scenario's is told so", async (t) => {
+  const { code, err } = await desk(t).type("run", "./mine.mj");
+  const expected = "expected a name that ends in .mjs, .js or .ts";
+  t.deepEqual([code, err], [254, `quorate: the file is "./mine.mj": ${expected}\n`]);
+});

@@ -1,0 +1,64 @@
+/** Whoever writes a protocol by the manual sees what it says; what `quorate new` writes runs. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { desk } from "../../commands.test-helper.ts";
+import { typeAll } from "../../examples.test-helper.ts";
+
+function lab(t: ExecutionContext) {
+  const { directory, run } = consumer(t);
+  return { directory, run, at: desk(t).with({ directory }) };
+}
+
+test("the manual's protocol loses a write, is mended, and conforms [long]", async (t) => {
+  const { directory, run, at } = lab(t);
+  const page = readFileSync(new URL("../../../docs/your-own-protocol.md", import.meta.url), "utf8");
+  const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
+  writeFileSync(join(directory, "primary-backup.mjs"), blocks.slice(0, -1).join("\n"));
+  writeFileSync(join(directory, "conforms.test.mjs"), blocks.at(-1)!);
+  t.is(await typeAll(t, at, page, 0), 7);
+  const { status, printed } = run("conforms.test.mjs");
+  t.is(status, 0, printed);
+  t.regex(printed, /# pass 1\n/);
+});
+
+test("a new protocol runs, conforms, and is never written over [long]", async (t) => {
+  const { directory, run, at } = lab(t);
+  const file = join(directory, "mine.mjs");
+  t.is((await at.type("new", "protocol", "mine.mjs")).code, 0);
+  const { status, printed } = run("mine.mjs");
+  t.is(status, 0, printed);
+  t.deepEqual(printed.match(/^holds: /gm)?.length, 4, printed);
+
+  writeFileSync(file, "// my work\n");
+  const again = await at.type("new", "protocol", "mine.mjs");
+  t.deepEqual(
+    [again.code, again.err],
+    [254, "quorate: cannot write mine.mjs: something of that name exists already\n"],
+  );
+  t.is(readFileSync(file, "utf8"), "// my work\n");
+});
+
+test("a protocol that answers too early is told so [long]", async (t) => {
+  const { directory, run, at } = lab(t);
+  await at.type("new", "protocol", "mine.mjs");
+  const file = join(directory, "mine.mjs");
+  const text = readFileSync(file, "utf8");
+  const early = text.replace("if (isWrite) effects.persist", "if (false) effects.persist");
+  t.not(early, text);
+  writeFileSync(file, early);
+  t.regex(run("mine.mjs").printed, /^broken: keeps acknowledged writes .* lost/m);
+});
+
+for (const [words, sentence] of [
+  ["new protocl x.mjs", 'new has no "protocl": did you mean protocol?'],
+  ["new protocol x", 'the file is "x": expected a name that ends in .mjs'],
+  ["new protocol none/x.mjs", "cannot write none/x.mjs: there is no such file or folder"],
+] as const) {
+  test(`quorate ${words} is refused in a sentence`, async (t) => {
+    const { code, err } = await desk(t).type(...words.split(" "));
+    t.deepEqual([code, err], [254, `quorate: ${sentence}\n`]);
+  });
+}

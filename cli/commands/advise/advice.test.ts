@@ -1,0 +1,90 @@
+import test from "ava";
+import { desk } from "../../commands.test-helper.ts";
+import type { Advice } from "./advice.ts";
+import { curesFor, type Told } from "./cures.ts";
+
+const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+
+const load = ["--seed", "1", "--wcu", "5", "--rate", "30/s", "--writes", "1", "--length", "6s"];
+
+test("each cure was tried on the same load, and its line runs it again", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const { code, out } = await type("advise", ...load, "--json");
+  t.is(code, 0);
+  const { asItIs, cures } = JSON.parse(out) as Advice;
+  t.true(asItIs.served < asItIs.requests);
+  const onDemand = cures.find(({ what }) => what === "on demand")!;
+  t.is(onDemand.served, onDemand.requests);
+  t.is(onDemand.requests, asItIs.requests);
+  t.true(onDemand.month! > asItIs.month!);
+  const words = onDemand.replay.split(" ").slice(2);
+  const again = JSON.parse((await type(...words, "--json", "--no-report")).out);
+  const { requests, requestsServed } = again.cases[0].measures;
+  t.is(requests.value * requestsServed.value, onDemand.served);
+});
+
+test("a run can be asked for advice at its end, and afterwards [long]", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const during = await type("run", "my-table", ...load, "--out", "here", "--advise");
+  t.regex(during.out, /\nwhat would help\n[\s\S]+--on-demand[\s\S]+\nverdict: holds — /);
+  const afterwards = await type("advise", "here");
+  t.is(afterwards.code, 0);
+  t.true(during.out.includes(afterwards.out));
+});
+
+test("who cannot be advised is told why", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const other = await type("run", "leader-crash", "--seed", "1", "--advise");
+  t.deepEqual(
+    [other.code, other.err],
+    [254, "quorate: leader-crash has tables of its own: expected my-table with --advise\n"],
+  );
+  const none = await type("advise", "nowhere.csv");
+  t.is(none.code, 254);
+  t.regex(none.err, /nowhere\.csv: there is no such file/);
+});
+
+const told = (about: Partial<Told["table"]>, flags: Told["load"] = {}): Told => ({
+  table: { name: "t", capacity: { mode: "on-demand" }, indexes: [], ...about },
+  load: flags,
+  isDrawn: true,
+});
+
+/** By what DynamoDB says to those it refuses. */
+for (const [reason, asked, expected] of [
+  [
+    "TableWriteProvisionedThroughputExceeded",
+    told({ capacity: { mode: "provisioned" } }),
+    "onDemand",
+  ],
+  [
+    "TableWriteMaxOnDemandThroughputExceeded",
+    told({ capacity: { mode: "on-demand", maxWrite: 5 } }),
+    "onDemand",
+  ],
+  ["TableWriteKeyRangeThroughputExceeded", told({}), "warmWcu"],
+  ["TableWriteKeyRangeThroughputExceeded", told({}), "shards"],
+  ["TableReadKeyRangeThroughputExceeded", told({}, { reads: "strong" }), "reads"],
+  [
+    "IndexWriteKeyRangeThroughputExceeded",
+    told(
+      { indexes: [{ name: "i", kind: "global", partitionKey: "state", projection: "all" }] },
+      { attributes: "state=1" },
+    ),
+    "attributes",
+  ],
+  [
+    "IndexWriteProvisionedThroughputExceeded",
+    told({
+      capacity: { mode: "provisioned" },
+      indexes: [{ name: "i", kind: "global", partitionKey: "state", projection: "all" }],
+    }),
+    "indexWcu",
+  ],
+] as const) {
+  test(`against ${reason} ${expected} is tried`, (t) => {
+    const needs = new Map([["t", { read: 20_000, write: 6_000 }]]);
+    const cures = curesFor({ refused: new Map([[reason, 1]]), needs }, asked);
+    t.true(cures.some(({ flags }) => expected in flags));
+  });
+}

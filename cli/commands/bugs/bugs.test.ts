@@ -1,0 +1,55 @@
+import test from "ava";
+import { desk } from "../../commands.test-helper.ts";
+import { exitCode } from "../../exit-code.ts";
+
+test("a bug is caught, in its reproduction scenario and under random faults, and shrunk [long]", async (t) => {
+  const { code, out } = await desk(t).type("bugs", "--bug", "ack-before-quorum", "--json");
+  t.is(code, exitCode.holds);
+  const document = JSON.parse(out);
+  t.deepEqual(document.canary, {
+    bug: "ack-before-quorum",
+    caughtBy: "acknowledged-is-durable",
+    caught: true,
+  });
+  const [row, ...more] = document.bugs;
+  t.deepEqual(more, []);
+  t.like(row, { grounds: { seeds: 1, seed: 1 }, swarm: { seeds: 1 }, falseAlarms: [] });
+  t.true(row.swarm.broken.includes("acknowledged-is-durable"));
+  t.true(row.shrunk.operations <= 3 && row.shrunk.faults === 0 && row.shrunk.length < 1_000_000);
+});
+
+test("what a search does not find in its seeds is unknown, and shown as such", async (t) => {
+  const { code, out } = await desk(t).type(
+    ...["bugs", "--bug", "ballot-forgotten-in-a-crash", "--seeds", "1", "--no-swarm"],
+  );
+  t.is(code, exitCode.unknown);
+  t.regex(out, /^ballot-forgotten-in-a-crash {2}> 1 .* promises-are-kept$/m);
+  t.regex(out, /verdict: unknown — 0 of 1 bug was caught, and no check broke without a bug\.$/m);
+});
+
+test("a bug that there is not is refused, with the nearest name", async (t) => {
+  const { code, err } = await desk(t).type("bugs", "--bug", "ack-before-quorun");
+  t.is(code, exitCode.usage);
+  t.is(err, 'quorate: unknown bug "ack-before-quorun": did you mean ack-before-quorum?\n');
+  const other = await desk(t).type("bugs", "--main", "--bug", "dns-2025/references-read-too-early");
+  t.is(other.code, exitCode.usage);
+  t.is((await desk(t).type("bugs", "--seeds", "0")).code, exitCode.usage);
+});
+
+test("bugs of one system are found by the system's name, or by their own within it", async (t) => {
+  const { type } = desk(t);
+  const { code, out } = await type("bugs", "--system", "single-copy", "--no-shrink", "--json");
+  t.is(code, exitCode.holds);
+  const { canary, bugs } = JSON.parse(out);
+  t.like(canary, { bug: "single-copy/reads-from-a-late-copy", caught: true });
+  t.is(bugs.length, 3);
+  t.like(bugs[0], { system: "single-copy", where: "single-copy", grounds: { seeds: 1 } });
+  const [system, wrong] = await Promise.all([
+    type("bugs", "--system", "single-copi"),
+    type("bugs", "--system", "single-copy", "--bug", "answer-before-disk"),
+  ]);
+  t.is(system.err, 'quorate: unknown system "single-copi": did you mean single-copy?\n');
+  t.regex(wrong.err, /did you mean answer-before-the-disk\?/);
+  const elsewhere = await type("bugs", "--bug", "answer-before-the-disk");
+  t.regex(elsewhere.err, /did you mean single-copy\/answer-before-the-disk\?/);
+});

@@ -1,0 +1,148 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { desk } from "../../commands.test-helper.ts";
+
+const real = new URL("../../../scenarios/catalog/", import.meta.url);
+
+test("in a cut DynamoDB refuses the minority, Dynamo and Cassandra at ONE diverge, Cassandra at QUORUM does neither [long]", async (t) => {
+  const { code, out, err } = await desk(t)
+    .with({ scenarios: real })
+    .type(
+      "compare",
+      "network-partition",
+      "--systems",
+      "dynamodb,dynamo,cassandra",
+      "--seed",
+      "7",
+      "--json",
+    );
+  t.is(err, "");
+  t.is(code, 0);
+  const { requests, systems } = JSON.parse(out);
+  t.regex(requests.hash, /^[0-9a-f]{16}$/);
+  t.true(requests.count > 3_000);
+  const { dynamodb, dynamo } = systems;
+  t.deepEqual(Object.keys(systems), ["dynamodb", "dynamo", "cassandra:ONE", "cassandra:QUORUM"]);
+  t.is(dynamodb.linearizable, "holds");
+  t.is(dynamodb.writeAvailabilityMinority, 0);
+  t.is(dynamodb.divergentKeys, 0);
+  t.is(dynamo.linearizable, "broken");
+  t.is(dynamo.brokenBy.length, 2);
+  t.true(dynamo.brokenBy[0].until < dynamo.brokenBy[1].from);
+  t.false("onDemandCostPerMillion" in dynamo);
+  for (const accepting of [dynamo, systems["cassandra:ONE"]]) {
+    t.is(accepting.linearizable, "broken");
+    t.true(accepting.availabilityMinority > 0.9);
+    t.true(accepting.divergentKeys > 10);
+    t.is(accepting.divergentKeysAtEnd, 0);
+  }
+  const quorum = systems["cassandra:QUORUM"];
+  t.is(quorum.availabilityMinority, 0);
+  t.true(quorum.availabilityMajority > 0.9);
+  t.is(quorum.linearizable, "broken");
+  t.is(quorum.divergentKeys, 0);
+});
+
+test("a system or level that does not exist is told with the nearest name", async (t) => {
+  const here = desk(t).with({ scenarios: real });
+  const typed = async (systems: string) =>
+    here.type("compare", "network-partition", "--systems", systems, "--seed", "7");
+  const cases = [
+    ["dinamo", 'quorate: unknown system "dinamo": did you mean dynamo?\n'],
+    [
+      "dynamodb:evntual",
+      /^quorate: dynamodb has no consistency level "evntual": did you mean eventual\?\n$/,
+    ],
+    ["dynamo,dynamo", "quorate: --systems names dynamo twice: expected each once\n"],
+    ["dynamo,", /expected names with commas between them/],
+  ] as const;
+  for (const [systems, sentence] of cases) {
+    const { code, err } = await typed(systems);
+    t.is(code, 254);
+    if (typeof sentence === "string") t.is(err, sentence);
+    else t.regex(err, sentence);
+  }
+});
+
+test("a scenario about one database alone is refused, and the others are shown", async (t) => {
+  const here = desk(t).with({ scenarios: real });
+  const { code, err } = await here.type("compare", "hot-partition", "--seed", "7");
+  t.is(code, 254);
+  t.regex(
+    err,
+    /^quorate: hot-partition is about tables of dynamodb alone: .* `quorate compare` shows/,
+  );
+  const { out } = await here.type("compare");
+  t.regex(out, /^network-partition /m);
+  t.notRegex(out, /^(hot-partition|dns-outage-of-2025) /m);
+});
+
+test("an index is behind its table, changes with its row, or is none [long]", async (t) => {
+  const { out } = await desk(t)
+    .with({ scenarios: real })
+    .type(
+      "compare",
+      "index-lag",
+      "--systems",
+      "dynamodb,dynamo,relational:on",
+      "--seed",
+      "7",
+      "--json",
+    );
+  const { dynamodb, dynamo, "relational:on": relational } = JSON.parse(out).systems;
+  t.true(dynamodb.indexLagP50 > 5);
+  t.true(dynamodb.indexUnlikeOwnWrites > 0);
+  t.is(relational.indexUnlikeOwnWrites, 0);
+  t.deepEqual(dynamo.unsupported, ["query"]);
+  t.false("queryLatencyP50" in dynamo);
+});
+
+test("a page, the same figures and how to see them again are left in a folder", async (t) => {
+  const here = desk(t).with({ scenarios: real });
+  const words = ["compare", "leader-crash", "--systems", "dynamo", "--seed", "7"];
+  const { out } = await here.type(...words, "--out", "it");
+  t.regex(out, /report: it\/report\.html\n/);
+  const read = (name: string) => readFileSync(join(here.directory, "it", name), "utf8");
+  t.regex(read("report.html"), /^<!doctype html>/);
+  t.is(read("results.json"), (await here.type(...words, "--json", "--no-report")).out);
+  const { code, err } = await here.type("replay", "it");
+  t.is(code, 254);
+  t.regex(
+    err,
+    /is a comparison: expected `npx quorate compare leader-crash --systems dynamo --seed 7`/,
+  );
+});
+
+test("several seeds give means with intervals, and differences seed by seed", async (t) => {
+  const { out } = await desk(t)
+    .with({ scenarios: real })
+    .type("compare", "leader-crash", "--systems", "dynamodb,dynamo", "--seeds", "1..3", "--json");
+  const { seeds, systems } = JSON.parse(out);
+  t.is(seeds.count, 3);
+  t.deepEqual(systems.dynamodb.linearizable, { holds: 3, broken: 0, unknown: 0 });
+  const { longestOutage, differences } = systems.dynamo;
+  t.true(longestOutage.low <= longestOutage.mean && longestOutage.mean <= longestOutage.high);
+  t.true(differences.longestOutage.high < 0);
+  t.false("differences" in systems.dynamodb);
+});
+
+test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
+  const { code, out, err } = await desk(t)
+    .with({ scenarios: real })
+    .type(
+      "compare",
+      "--pacelc",
+      "--systems",
+      "dynamodb:strong,dynamo:R1W1",
+      "--seed",
+      "7",
+      "--json",
+    );
+  t.is(code, 0, err);
+  const { "dynamodb:strong": dynamodb, "dynamo:R1W1": dynamo } = JSON.parse(out).systems;
+  t.regex(dynamodb.givesUpInCut, /availability/);
+  t.is(dynamodb.inCut.divergentKeys, 0);
+  t.regex(dynamo.givesUpInCut, /consistency/);
+  t.true(dynamo.inCut.writeAvailabilityMinority > dynamodb.inCut.writeAvailabilityMinority);
+});

@@ -1,0 +1,27 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { desk } from "../../commands.test-helper.ts";
+
+test("a film is a page of its own, and its steps are told in the terminal", async (t) => {
+  const { type, directory } = desk(t);
+  const { code, out } = await type("film", "all-well", "--seed", "7");
+  t.is(code, 0);
+  t.regex(
+    out,
+    /^The way of .*\n1 {2}a write: client-.* writes .*\n(.*\n)*film: all-well-film\.html\n$/,
+  );
+  const page = readFileSync(join(directory, "all-well-film.html"), "utf8");
+  t.regex(page, /<li id="film=1">/);
+  t.regex(page, /npx quorate run all-well --seed 7/);
+  await type("film", "all-well", "--seed", "7", "--out", "again.html");
+  t.is(readFileSync(join(directory, "again.html"), "utf8"), page);
+});
+
+test("a case that there is not is refused, and nothing is written", async (t) => {
+  const { type, directory } = desk(t);
+  const { code, err } = await type("film", "all-well", "--seed", "7", "--case", "dynamo");
+  t.is(code, 254);
+  t.is(err, 'quorate: no case "dynamo" in all-well: did you mean dynamodb?\n');
+  t.deepEqual(readdirSync(directory), []);
+});

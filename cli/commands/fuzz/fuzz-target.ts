@@ -1,0 +1,53 @@
+import {
+  type CustomTarget,
+  customGenerator,
+} from "../../../scenarios/engine/fuzz/custom-target.ts";
+import { fuzzGenerators } from "../../../scenarios/engine/fuzz/databases.ts";
+import { fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { exportedBy, importOwn, loadOwn, validateOwn } from "../../catalog/user-scenario/load.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
+import { nearest } from "../../nearest.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/**
+ * The generated scenario for a database or a protocol file.
+ *
+ * @throws UsageError for an unknown name, or a file that exports nothing to fuzz
+ */
+export async function findFuzzScenario(
+  directory: string | undefined,
+  target: string,
+): Promise<Scenario> {
+  if (isFile(target) && directory !== undefined) {
+    const custom = await loadTarget(directory, target);
+    return validateOwn(directory, target, () => fuzzScenario(target, customGenerator(custom)));
+  }
+  const generator = fuzzGenerators.get(target);
+  if (generator !== undefined) return fuzzScenario(target, generator);
+  const names = [...fuzzGenerators.keys()];
+  const near = nearest(target, names);
+  const hint =
+    near === undefined
+      ? `expected ${names.join(", ")} or a protocol file (.mjs, .js or .ts)`
+      : `did you mean ${near}?`;
+  throw new UsageError(`unknown system "${target}": ${hint}`);
+}
+
+/** The default export, or else the only protocol that the file exports by name. */
+async function loadTarget(directory: string, path: string): Promise<CustomTarget> {
+  const module = await importOwn(directory, path);
+  const protocols = Object.values(module).filter(isProtocol);
+  const exported = exportedBy(module) ?? (protocols.length === 1 ? protocols[0] : undefined);
+  if (exported === undefined) {
+    throw new UsageError(
+      `${path} has no default export: expected a protocol, a scenario or a function that draws runs`,
+    );
+  }
+  return typeof exported === "function" || isProtocol(exported)
+    ? (exported as CustomTarget)
+    : loadOwn(directory, path);
+}
+
+const isProtocol = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && "deploy" in value;

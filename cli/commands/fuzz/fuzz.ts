@@ -1,0 +1,81 @@
+import { Option } from "commander";
+import { type CommandFile, command, examples } from "../../command.ts";
+import { parseSeed } from "../../options/seed.ts";
+import { UsageError } from "../../usage-error.ts";
+import { runSweep } from "../sweep/run-sweep.ts";
+import { withAdvancedSearchFlags, withSearchFlags } from "../sweep/search-flags.ts";
+import { sweepExitCode } from "../sweep/summary.ts";
+import { parseRealTime, readSweep, type SweepFlags } from "../sweep/sweep-request.ts";
+import { findFuzzScenario } from "./fuzz-target.ts";
+
+interface FuzzFlags extends SweepFlags {
+  readonly time?: string;
+  readonly firstSeed?: string;
+  readonly keepGoing?: true;
+}
+
+/** `quorate fuzz`: a sweep of a scenario that is generated anew for each seed. */
+export const fuzzCommand: CommandFile = (io, done) => {
+  const fuzz = command(
+    io,
+    "fuzz",
+    "search for bugs with random configurations, workloads and faults",
+  )
+    .argument("<system>", "dynamodb, dynamo, cassandra, mongodb, relational or a protocol file")
+    .optionsGroup("Options:")
+    .addOption(
+      new Option(
+        "--time <length>",
+        "search for this long; default 1min unless --seeds is given",
+      ).conflicts("timeBudget"),
+    )
+    .option("--seeds <a..b>", "run exactly the seeds from a to b")
+    .addOption(
+      new Option("--first-seed <n>", "start a timed search at this seed; default 1").conflicts(
+        "seeds",
+      ),
+    )
+    .addOption(
+      new Option("--keep-going", "continue after the first failure").conflicts("stopOnFailure"),
+    )
+    .option("--faults <which>", "random:3 injects three times as many faults");
+  return withAdvancedSearchFlags(withSearchFlags(fuzz))
+    .addHelpText(
+      "after",
+      examples({
+        type: "npx quorate fuzz cassandra --seeds 1..5 --jobs 1",
+        get: ["…", "verdict: holds — no check failed in any of 5 runs."],
+      }),
+    )
+    .action(async (system: string, flags: FuzzFlags) => {
+      const scenario = await findFuzzScenario(io.directory, system);
+      const request = readSweep(io, [scenario], toSweepFlags(system, flags));
+      const summary = await runSweep(io, {
+        ...request,
+        isOpenEnded: flags.seeds === undefined,
+      });
+      done(sweepExitCode(summary));
+    });
+};
+
+function toSweepFlags(system: string, flags: FuzzFlags): SweepFlags {
+  const { seeds, bug, keepGoing, shard, firstSeed = "1" } = flags;
+  if (shard !== undefined && seeds === undefined) {
+    throw new UsageError("--shard divides a range of seeds: expected --seeds as well");
+  }
+  const time = flags.time ?? flags.timeBudget ?? (seeds === undefined ? "1min" : undefined);
+  const milliseconds = time === undefined ? 0 : parseRealTime("--time", time);
+  const first = parseSeed(firstSeed, "--first-seed");
+  const runs = Math.min(Math.ceil(milliseconds), maxRuns);
+  return {
+    ...flags,
+    seeds: seeds ?? `${first}..${Math.min(first + runs - 1, Number.MAX_SAFE_INTEGER)}`,
+    ...(time !== undefined && { timeBudget: time }),
+    ...(!keepGoing && { stopOnFailure: true }),
+    // `quorate bugs` prints names as SYSTEM/NAME.
+    ...(bug?.startsWith(`${system}/`) && { bug: bug.slice(system.length + 1) }),
+  };
+}
+
+/** A sweep keeps a line per run in memory. A timed search plans one run per millisecond, up to this limit. */
+const maxRuns = 100_000;

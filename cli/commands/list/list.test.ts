@@ -1,0 +1,82 @@
+import test from "ava";
+import { scenarioNames } from "../../../scenarios/baselines/scenario-names.test-helper.ts";
+import { desk } from "../../commands.test-helper.ts";
+
+test("every scenario is listed with its question, a line each where there is room", async (t) => {
+  const { code, out, err } = await desk(t).type("list");
+  t.is(code, 0);
+  t.is(err, "");
+  const lines = out.split("\n");
+  t.is(lines[0], "all-well        What does quorate do when a run is like all-well?");
+  t.is(lines.length, 7 + 3);
+  t.regex(out, /\n7 scenarios; .*`quorate run NAME` runs one\n$/);
+});
+
+test("a word finds the scenarios that have it, with their cases and all that must break", async (t) => {
+  const { out } = await desk(t).type("list", "Heartbeat");
+  t.is(
+    out,
+    [
+      "two-cases",
+      "  question    What does quorate do when a run is like two-cases?",
+      "  cases       dynamodb, as is",
+      "              dynamodb, slow heartbeat",
+      "  claims      F3",
+      "  must break  dynamodb, slow heartbeat: odd-seed",
+      "  source      made up for tests",
+      "",
+      "`quorate run two-cases` runs it",
+      "",
+    ].join("\n"),
+  );
+});
+
+test("a word that no scenario has is refused", async (t) => {
+  const { code, out, err } = await desk(t).type("list", "two-cases", "cassandra");
+  t.is(code, 254);
+  t.is(out, "");
+  t.regex(err, /^quorate: no scenario has "two-cases cassandra": expected words such as .*\n$/);
+});
+
+test("JSON lists the same", async (t) => {
+  const { out } = await desk(t).type("list", "--json");
+  const listed = JSON.parse(out) as readonly { readonly name: string }[];
+  t.deepEqual(
+    listed.map(({ name }) => name),
+    [
+      "all-well",
+      "cannot-tell",
+      "crashes",
+      "goes-wrong",
+      "never-the-same",
+      "two-breaks",
+      "two-cases",
+    ],
+  );
+  t.deepEqual(listed.at(-1), {
+    name: "two-cases",
+    topic: null,
+    question: "What does quorate do when a run is like two-cases?",
+    claims: ["F3"],
+    comparable: true,
+    figures: { F3: ["acknowledged"] },
+    cases: ["dynamodb, as is", "dynamodb, slow heartbeat"],
+    counterRuns: [
+      {
+        case: "dynamodb, slow heartbeat",
+        property: "odd-seed",
+        because: "it is even half of the time",
+      },
+    ],
+    source: "made up for tests",
+  } as object as (typeof listed)[number]);
+});
+
+test("every file of a scenario is found in the folder of scenarios", async (t) => {
+  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const { out } = await desk(t).with({ scenarios }).type("list", "--json");
+  t.deepEqual(
+    (JSON.parse(out) as readonly { readonly name: string }[]).map(({ name }) => name),
+    scenarioNames,
+  );
+});

@@ -1,0 +1,60 @@
+/** What `quorate new scenario` writes is treated like the scenarios that come with the package. */
+
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { desk } from "../../commands.test-helper.ts";
+
+async function begun(t: ExecutionContext, file: string) {
+  const { directory } = consumer(t);
+  const { type } = desk(t).with({ directory });
+  const made = await type("new", "scenario", file);
+  t.is(made.code, 0, made.err);
+  t.regex(made.out, new RegExp(`run it   npx quorate run \\./${file} --seed 1\n$`));
+  return { directory, type, path: `./${file}` };
+}
+
+for (const file of ["mine.mjs", "mine.js", "mine.ts"]) {
+  test(`a new scenario in ${file} runs, with a report`, async (t) => {
+    const { directory, type, path } = await begun(t, file);
+    const { code, out, err } = await type("run", path, "--seed", "1", "--out", "here");
+    t.is(code, 0, err + out);
+    t.regex(out, /verdict: holds/);
+    t.true(existsSync(join(directory, "here/report.html")));
+  });
+}
+
+test("it takes a log of the user's, flags of a load, and is swept and shrunk [long]", async (t) => {
+  const { directory, type, path } = await begun(t, "mine.mjs");
+  const times = Array.from({ length: 60 }, (_, line) => `${line / 20},PutItem,key-${line % 7},500`);
+  writeFileSync(join(directory, "log.csv"), ["time,operation,key,bytes", ...times, ""].join("\n"));
+  const replayed = await type("run", path, "--seed", "1", "--workload", "log.csv", "--json");
+  t.is(replayed.code, 0, replayed.err);
+  t.is(JSON.parse(replayed.out).cases[0].measures.requests.value, 60);
+  const told = await type(
+    "run",
+    path,
+    "--seed",
+    "1",
+    "--rate",
+    "20/s",
+    "--length",
+    "1s",
+    "--quiet",
+  );
+  t.is(told.code, 0, told.err);
+  const flags = ["--seeds", "1..1", "--jobs", "1", "--for", "1s", "--bug", "ack-before-quorum"];
+  const swept = await type("sweep", path, ...flags);
+  const [, least = ""] = /replay: npx quorate replay (\S+)/.exec(swept.out) ?? [];
+  t.is(JSON.parse(readFileSync(join(directory, least), "utf8")).scenario, path, swept.out);
+});
+
+test("a name that Node would not read is refused", async (t) => {
+  const { code, err } = await desk(t).type("new", "scenario", "mine.txt");
+  t.is(code, 254);
+  t.is(
+    err,
+    'quorate: the file is "mine.txt": expected a name that ends in .mjs, .js, .ts or .mts\n',
+  );
+});

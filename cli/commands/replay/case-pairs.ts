@@ -1,0 +1,49 @@
+import type { CaseRecording } from "../../../properties/result.ts";
+import type { RunOutput } from "../../../scenarios/engine/run.ts";
+import type { CaseFingerprint } from "../../../scenarios/engine/runner/case-fingerprint.ts";
+import type { Trace } from "../../../sim/kernel/trace/trace.ts";
+import type { CaseMark } from "../../run-store/run-file.ts";
+
+/** A stored case and its rerun. */
+export interface CasePair {
+  readonly stored: CaseMark;
+  readonly recording: CaseRecording;
+  readonly trace: Trace;
+  readonly fingerprint: CaseFingerprint;
+}
+
+export interface PairedCases {
+  readonly pairs: readonly CasePair[];
+  /** Names of stored cases that the scenario no longer has. */
+  readonly removed: readonly string[];
+  /** Names of the scenario's cases that the stored run lacks. */
+  readonly added: readonly string[];
+}
+
+/** Pairs cases by name. The remaining ones may have been renamed, and are paired in order. */
+export function pairCases(cases: readonly CaseMark[], output: RunOutput): PairedCases {
+  const names = output.recording.cases.map(({ result }) => result.name);
+  const unpaired = new Set(names.keys());
+  const take = (matches: (index: number) => boolean): number | undefined => {
+    const index = [...unpaired].find(matches);
+    if (index !== undefined) unpaired.delete(index);
+    return index;
+  };
+  const indices = cases
+    .map(({ name }) => take((index) => names[index] === name))
+    .map((index) => index ?? take(() => true));
+  return {
+    pairs: indices.flatMap((index, position) =>
+      index === undefined
+        ? []
+        : {
+            stored: cases[position]!,
+            recording: output.recording.cases[index]!,
+            trace: output.traces[index]!,
+            fingerprint: output.fingerprints[index]!,
+          },
+    ),
+    removed: cases.filter((_, position) => indices[position] === undefined).map(({ name }) => name),
+    added: [...unpaired].map((index) => names[index]!),
+  };
+}

@@ -1,0 +1,21 @@
+import { existsSync } from "node:fs";
+import { basename } from "node:path";
+import { systemReason } from "../../usage-error.ts";
+import type { Parting } from "./difference.ts";
+
+/** How a rerun compares with one file of a stored run. */
+export type FileComparison =
+  | { readonly status: "same"; readonly remarks: readonly string[] }
+  | { readonly status: "different"; readonly difference: Parting }
+  | { readonly status: "unavailable"; readonly reason: string };
+
+/** Calls `compare`, which throws if the file cannot be decoded. */
+export function compareFile(path: string, compare: () => FileComparison): FileComparison {
+  const name = basename(path);
+  if (!existsSync(path)) return { status: "unavailable", reason: `${name} is missing` };
+  try {
+    return compare();
+  } catch (error) {
+    return { status: "unavailable", reason: `${name} is damaged (${systemReason(error)})` };
+  }
+}

@@ -1,0 +1,85 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { billsOf } from "../../../properties/bills.ts";
+import myTable from "../../../scenarios/catalog/general/my-table.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import { desk } from "../../commands.test-helper.ts";
+import { usualPrices } from "./price-file.ts";
+
+const words = ["run", "all-well", "--seed", "7", "--no-report"] as const;
+
+test("a bill stands between the figures and the verdict, and alone with --quiet", async (t) => {
+  const { type } = desk(t);
+  const { code, out } = await type(...words, "--bill");
+  t.is(code, 0);
+  t.regex(
+    out,
+    /\n\nthe bill\n[\s\S]+\n {2}writes +\d+ write units .+ \$[\d.]+ +\$[\d.]+\n[\s\S]+\nverdict: holds — /,
+  );
+  t.regex(out, /Provisioned is cheaper as long as more than 28\.9 % of it is used/);
+  t.regex(
+    (await type(...words, "--bill", "--quiet")).out,
+    /^\nthe bill\n[\s\S]+\nverdict: holds — .+\n$/,
+  );
+});
+
+test("a bill changes nothing in the run, and runs without one have none", async (t) => {
+  const { type } = desk(t);
+  const { bill, ...billed } = JSON.parse((await type(...words, "--json", "--bill")).out);
+  t.is(bill.cases.length, 1);
+  t.deepEqual(JSON.parse((await type(...words, "--json")).out), billed);
+});
+
+test("a bill is kept with its run, in results.json and on the page", async (t) => {
+  const { type, directory } = desk(t);
+  const run = ["run", "all-well", "--seed", "7", "--quiet", "--out"];
+  await type(...run, "billed", "--bill");
+  await type(...run, "plain");
+  const read = (file: string): string => readFileSync(join(directory, file), "utf8");
+  const { bill } = JSON.parse(read("billed/results.json"));
+  t.true(bill.cases[0].month.onDemand > 0);
+  t.regex(read("billed/report.html"), /<h2>The bill<\/h2>/);
+  t.false("bill" in JSON.parse(read("plain/results.json")));
+  t.notRegex(read("plain/report.html"), /The bill/);
+});
+
+test("a bill is of one seed", async (t) => {
+  const { code, err } = await desk(t).type("run", "all-well", "--seeds", "1..2", "--bill");
+  t.is(code, 254);
+  t.regex(err, /--bill/);
+});
+
+test("the bill of a table with an index and a stream has what the run's own figures say [long]", (t) => {
+  const capacity = { mode: "provisioned", read: 400, write: 400 } as const;
+  const scenario = myTable.about!({
+    name: "orders",
+    capacity,
+    indexes: [
+      { name: "by-state", kind: "global", partitionKey: "state", projection: "all", capacity },
+    ],
+    stream: "new-image",
+    bytes: 30 * 1_073_741_824,
+  });
+  const { recording } = runScenario(
+    { ...scenario, duration: 2_000_000 as typeof scenario.duration },
+    { seed: 1, changes: {}, mode: "fast", record: false, usage: true },
+  );
+  const [bill] = billsOf(recording.cases, usualPrices).cases;
+  const { onDemandCost } = recording.result.cases[0]!.measures;
+  const { lines, capacity: bought, unused, month, untold } = bill!;
+  const line = (what: string) => lines.find((each) => each.what === what)!;
+  t.deepEqual(
+    lines.map(({ what }) => what),
+    ["writes", "reads", "copies in indexes", "storage", "stream reads"],
+  );
+  const units = line("writes").run + line("copies in indexes").run;
+  t.true(line("copies in indexes").run >= line("writes").run);
+  t.true(Math.abs(units * 0.625 + line("reads").run * 0.125 - onDemandCost!.value) < 0.01);
+  t.deepEqual(bought, { read: 800, write: 800, basis: "bought" });
+  t.true(unused > 0 && unused < month.provisioned);
+  // Five GB more than are free, and the few items of the load.
+  t.true(line("storage").run > 30 && line("storage").run < 30.1);
+  t.true(line("storage").onDemand >= 1.25 && line("storage").onDemand < 1.28);
+  t.deepEqual(untold, ["what indexes held before the run"]);
+});

@@ -1,0 +1,80 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import type { Bills } from "../../../properties/bills.ts";
+import { desk } from "../../commands.test-helper.ts";
+
+/** Of Frankfurt, as AWS's price lists spell some of them. */
+const frankfurt = {
+  region: "eu-central-1",
+  date: "2026-12-01",
+  "on-demand-write-unit": "0.0000007625000000",
+  "on-demand-read-unit": 0.0000001525,
+  "provisioned-write-unit-hour": 0.000793,
+  "provisioned-read-unit-hour": 0.0001586,
+  "storage-gigabyte-month": 0.306,
+  "streams-read": 0.000000244,
+};
+
+const words = ["run", "all-well", "--seed", "7", "--no-report"] as const;
+
+test("a bill is made out by the prices of a file", async (t) => {
+  const { directory, type } = desk(t);
+  writeFileSync(join(directory, "prices.json"), JSON.stringify(frankfurt));
+  const billOf = async (...flags: readonly string[]): Promise<Bills> =>
+    (JSON.parse((await type(...words, "--json", ...flags)).out) as { bill: Bills }).bill;
+  const [usual, there] = [await billOf("--bill"), await billOf("--prices", "prices.json")];
+  t.is(usual.region, "us-east-1");
+  t.like(there, { region: "eu-central-1", pricesFrom: "2026-12-01", pricesTo: "2026-12-01" });
+  const [one, other] = [usual.cases[0]!, there.cases[0]!];
+  t.true(one.month.onDemand > 0);
+  // Every price there is 1.22 times as high.
+  t.true(Math.abs(other.month.onDemand / one.month.onDemand - 1.22) < 1e-6);
+  t.true(Math.abs(other.month.provisioned / one.month.provisioned - 1.22) < 1e-6);
+});
+
+const { region: _, ...nowhere } = frankfurt;
+const { "streams-read": _reads, "storage-gigabyte-month": _storage, ...lacking } = frankfurt;
+
+for (const [what, content, sentence] of [
+  ["no Region", nowhere, 'has no "region": expected whose prices they are, such as eu-west-1'],
+  [
+    "no date",
+    { ...frankfurt, date: "lately" },
+    'has no "date": expected when they held, such as 2026-12-01',
+  ],
+  [
+    "a name that does not exist",
+    { ...frankfurt, "on-demand-write-units": 1 },
+    'has an unknown price "on-demand-write-units": did you mean on-demand-write-unit?',
+  ],
+  [
+    "prices that are missing",
+    lacking,
+    "lacks a price: expected storage-gigabyte-month and streams-read too",
+  ],
+  [
+    "the price of a million",
+    { ...frankfurt, "on-demand-write-unit": 0.7625 },
+    "has 0.7625 $ for on-demand-write-unit: expected the price of one, some 0.000000625 $ in us-east-1",
+  ],
+  [
+    "no number",
+    { ...frankfurt, "on-demand-read-unit": "cheap" },
+    'has "cheap" for on-demand-read-unit: expected $ for one, some 0.000000125 $ in us-east-1',
+  ],
+  ["a list", [1, 2], "has no prices: expected a JSON object with on-demand-write-unit and others"],
+] as const) {
+  test(`a price file with ${what} is refused before anything runs`, async (t) => {
+    const { directory, type } = desk(t);
+    writeFileSync(join(directory, "prices.json"), JSON.stringify(content));
+    const { code, out, err } = await type(...words, "--prices", "prices.json");
+    t.deepEqual([code, out, err], [254, "", `quorate: prices.json ${sentence}\n`]);
+  });
+}
+
+test("a price file that is not there is named", async (t) => {
+  const { code, err } = await desk(t).type(...words, "--prices", "none.json");
+  t.is(code, 254);
+  t.is(err, "quorate: cannot read the prices none.json: there is no such file or folder\n");
+});

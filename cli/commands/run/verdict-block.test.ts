@@ -1,0 +1,128 @@
+import test from "ava";
+import { sampleDrift } from "../../../reports/sample-recording.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
+import { paintFor } from "../../terminal/terminal.ts";
+import { verdictBlock, verdictLine } from "./verdict-block.ts";
+
+const plain = () => {
+  const io = memoryIo({ directory: "/" });
+  return paintFor(io.out, io);
+};
+const coloured = () => {
+  const io = memoryIo({ directory: "/", terminal: true });
+  return paintFor(io.out, io);
+};
+
+const look = (width = 100, verbose = true) => ({ paint: plain(), width, verbose });
+
+test("asked for all, every case is shown with each check and each measure", (t) => {
+  const { result } = sampleDrift("broken");
+  const text = verdictBlock(result, look());
+  for (const { name, properties, measures } of result.cases) {
+    t.true(text.includes(`\n${name}  `) || text.startsWith(`${name}  `), name);
+    for (const property of properties) t.true(text.includes(`  ${property.name}  `), property.name);
+    for (const measure of Object.keys(measures)) t.true(text.includes(`  ${measure}`), measure);
+  }
+  t.true(text.split("\n").every((line) => line.length <= 100));
+});
+
+test("what is watched in every run and held is one line, and what broke keeps its own", (t) => {
+  const { result } = sampleDrift("holds");
+  const [first] = result.cases;
+  const named = (name: string, verdict: "holds" | "broken") => ({
+    ...first!.properties[0]!,
+    kind: "invariant" as const,
+    name,
+    verdict,
+    expected: "holds" as const,
+    checked: 600,
+  });
+  const properties = [named("one", "holds"), named("two", "broken"), named("three", "holds")];
+  const cases = [{ ...first!, properties }];
+  const text = verdictBlock({ ...result, cases }, look(100, false));
+  t.regex(text, /\n {2}two +holds +✖ broken /);
+  t.regex(text, /\n {2}2 invariants +holds +✔ holds +1.200 /);
+  t.notRegex(text, /\n {2}(one|three) /);
+});
+
+test("the figures that the scenario names come first, and others are counted", (t) => {
+  const { result } = sampleDrift("holds");
+  const measures = {
+    acknowledged: { value: 7, unit: "count" },
+    hopsEach: { value: 1, unit: "hops" },
+    refusalP99: { value: 2, unit: "ms" },
+  };
+  const cases = [{ ...result.cases[0]!, measures }];
+  const text = verdictBlock({ ...result, figures: ["refusalP99"], cases }, look(100, false));
+  t.regex(text, /\n {2}refusalP99 +2.ms +acknowledged +7\n {2}1 more figure with --verbose\n$/);
+});
+
+test("where there are faults, latency before, during and after them is a line for each kind", (t) => {
+  const { result } = sampleDrift("holds");
+  const measures = {
+    acknowledged: { value: 7, unit: "count" },
+    writeLatencyBeforeFaultsP99: { value: 2.5, unit: "ms" },
+    writeLatencyDuringFaultsP99: { value: 1_200, unit: "ms" },
+  };
+  const of = (given: typeof measures | object) =>
+    verdictBlock(
+      { ...result, cases: [{ ...result.cases[0]!, measures: { ...given } }] },
+      look(60, false),
+    );
+  const text = of(measures);
+  t.regex(
+    text,
+    /\n {2}p99 latency +before faults +during +after\n {2}writes +2.50.ms +1.20.s +–\n$/,
+  );
+  t.notRegex(text, /more figure/);
+  t.notRegex(of({ acknowledged: measures.acknowledged }), /p99 latency/);
+});
+
+test("on a narrow terminal no line is too long, and figures stand below each other", (t) => {
+  const lines = verdictBlock(sampleDrift("broken").result, look(60)).split("\n");
+  t.deepEqual(
+    lines.filter(({ length }) => length > 60),
+    [],
+  );
+  const measures = Object.fromEntries(
+    ["strongReadLatencyP50", "onDemandCostPerMillion"].map((name) => [
+      name,
+      { value: 98.76, unit: "ms" },
+    ]),
+  );
+  const { result } = sampleDrift("holds");
+  const long = { ...result, cases: [{ ...result.cases[0]!, measures }] };
+  t.regex(verdictBlock(long, look(60)), /\n {2}strongReadLatencyP50 +98.8 ms\n {2}onDemand/);
+});
+
+test("a check that fails says when, and on which operations", (t) => {
+  const { result } = sampleDrift("holds");
+  const broken = result.cases
+    .flatMap(({ properties }) => properties)
+    .find(({ verdict, operations }) => verdict === "broken" && operations.length > 0)!;
+  const text = verdictBlock(result, look(400));
+  t.regex(text, /✖ broken +[\d,]+ +at \d+\.\d{6} s: /);
+  t.true(text.includes(`(${broken.operations.map((request) => `r${request}`).join(", ")})`));
+});
+
+test("what was meant to break is painted as well done, what was not is not", (t) => {
+  const red = "\u001b[91m✖ broken\u001b[39m";
+  const blue = "\u001b[94m✖ broken\u001b[39m";
+  const meant = verdictBlock(sampleDrift("broken").result, { ...look(), paint: coloured() });
+  t.true(meant.includes(blue));
+  t.false(meant.includes(red));
+  t.true(verdictBlock(sampleDrift("holds").result, { ...look(), paint: coloured() }).includes(red));
+});
+
+test("what the real system would not have accepted is said, as text", (t) => {
+  const { result } = sampleDrift("holds");
+  const cases = [{ ...result.cases[0]!, warnings: ["index \u001b[2Jx would be refused"] }];
+  const text = verdictBlock({ ...result, cases }, look());
+  t.regex(text, /\n {2}warning: index .*x would be refused\n/);
+  t.false(text.includes("\u001b"));
+});
+
+test("the verdict is one line, whatever the sentence holds", (t) => {
+  const result = { ...sampleDrift("holds").result, sentence: "key \u001b[2J\nwas lost" };
+  t.is(verdictLine(result, plain()), "verdict: broken — key [2J was lost\n");
+});

@@ -1,0 +1,233 @@
+import { spawn } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import {
+  CreateTableCommand,
+  type CreateTableCommandInput,
+  DeleteTableCommand,
+  DynamoDBClient,
+  GetItemCommand,
+  PutItemCommand,
+} from "@aws-sdk/client-dynamodb";
+import test, { type ExecutionContext } from "ava";
+import { findPythonWithBoto3 } from "../../../scripts/requirements.js";
+import { desk } from "../../commands.test-helper.ts";
+import { memoryIo } from "../../memory-io.test-helper.ts";
+import { main } from "../../program.ts";
+
+const orders: CreateTableCommandInput = {
+  TableName: "orders",
+  AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+  KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+  BillingMode: "PAY_PER_REQUEST",
+};
+
+/** The command with a table of orders, until it is asked to end; and where it listens. */
+function serve(t: ExecutionContext, ...flags: readonly string[]) {
+  const { directory } = desk(t);
+  writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
+  return serveIn(t, directory, ...flags);
+}
+
+async function serveIn(t: ExecutionContext, directory: string, ...flags: readonly string[]) {
+  let end = (): void => {};
+  const askedToEnd = new Promise<void>((resolve) => {
+    end = resolve;
+  });
+  const io = memoryIo({ directory, askedToEnd: () => askedToEnd });
+  const code = main(["serve", "--port", "0", "--table", "orders.json", ...flags], io);
+  t.teardown(end);
+  let isOver = false;
+  void code.then(() => {
+    isOver = true;
+  });
+  while (!/http:\S+/.test(io.written.out)) {
+    if (isOver) throw new Error(io.written.err);
+    await new Promise(setImmediate);
+  }
+  const [url = ""] = /http:[^\s,]+/.exec(io.written.out) ?? [];
+  return { url, io, code, end };
+}
+
+test("programs on the network's side read what they wrote, until the server is asked to end", async (t) => {
+  const { url, io, code, end } = await serve(t);
+  const credentials = { accessKeyId: "any", secretAccessKey: "any" };
+  const client = new DynamoDBClient({ endpoint: url, region: "eu-central-1", credentials });
+  const Item = { id: { S: "o-1" }, total: { N: "12.50" } };
+  await client.send(new PutItemCommand({ TableName: "orders", Item }));
+  const read = { TableName: "orders", Key: { id: { S: "o-1" } }, ConsistentRead: true };
+  t.deepEqual((await client.send(new GetItemCommand(read))).Item?.total, { N: "12.5" });
+  client.destroy();
+  end();
+  t.is(await code, 0);
+  t.regex(io.written.out, /^http:\/\/127\.0\.0\.1:\d+, seed 7\n2 requests, 0 refused, 0 without/);
+});
+
+test("the control route moves the clock and brings faults, and says what is wrong with them", async (t) => {
+  const { url, end, code } = await serve(t);
+  const post = async (path: string, body: string): Promise<string> =>
+    (await fetch(`${url}/_quorate${path}`, { method: "POST", body })).text();
+  const age = async (): Promise<number> =>
+    Number(JSON.parse(await (await fetch(`${url}/_quorate`)).text()).age.replace("ms", ""));
+  const before = await age();
+  await post("/clock", "10min");
+  t.true((await age()) >= before + 600_000);
+  t.regex(await post("/clock", "soon"), /^expected a length of time such as 10min, got "soon"/);
+  t.regex(await post("/faults", '[{"kind":"crush"}]'), /there is no kind "crush"; the nearest is/);
+  const crash = { kind: "crash", machine: "storage-a-1", from: 0, until: 1_000_000 };
+  t.regex(await post("/faults", JSON.stringify([crash])), /"machines"/);
+  end();
+  await code;
+});
+
+test("tables are kept in a folder, and found again; those that are deleted are gone", async (t) => {
+  const first = await serve(t, "--keep", "kept");
+  const api = (url: string) => ({
+    endpoint: url,
+    region: "eu-central-1",
+    credentials: { accessKeyId: "any", secretAccessKey: "any" },
+  });
+  const { directory } = first.io;
+  const client = new DynamoDBClient(api(first.url));
+  await client.send(new CreateTableCommand({ ...orders, TableName: "users" }));
+  const Item = { id: { S: "o-1" }, note: { S: "line\nbreak" } };
+  await client.send(new PutItemCommand({ TableName: "orders", Item }));
+  first.end();
+  await first.code;
+  t.deepEqual(readdirSync(join(directory, "kept")), ["orders.jsonl", "users.jsonl"]);
+  client.destroy();
+
+  const second = await serveIn(t, directory, "--keep", "kept");
+  const again = new DynamoDBClient(api(second.url));
+  const read = { TableName: "orders", Key: { id: { S: "o-1" } }, ConsistentRead: true };
+  t.deepEqual((await again.send(new GetItemCommand(read))).Item, Item);
+  await again.send(new DeleteTableCommand({ TableName: "users" }));
+  await fetch(`${second.url}/_quorate/clock`, { method: "POST", body: "1min" });
+  again.destroy();
+  second.end();
+  await second.code;
+  t.deepEqual(readdirSync(join(directory, "kept")), ["orders.jsonl"]);
+});
+
+test("a second server cannot use the same --keep folder", async (t) => {
+  const { io, end, code } = await serve(t, "--keep", "kept");
+  const second = memoryIo({ directory: io.directory });
+  t.is(await main(["serve", "--port", "0", "--keep", "kept"], second), 254);
+  t.regex(second.written.err, /another server \(process \d+ on .*\) is using/);
+  end();
+  t.is(await code, 0);
+});
+
+for (const [name, exitCode] of [
+  ["notes.jsonl", 0],
+  ["orders.jsonl.new", 0],
+  ["orders.jsonl", 254],
+] as const) {
+  test(`--keep neither deletes nor overwrites a user's ${name}`, async (t) => {
+    const { io, end, code } = await serve(t, "--keep", "kept");
+    const path = join(io.directory, "kept", name);
+    writeFileSync(path, "mine");
+    end();
+    t.is(await code, exitCode);
+    t.is(io.written.err.includes("cannot save orders.jsonl"), exitCode !== 0);
+    t.is(readFileSync(path, "utf8"), "mine");
+  });
+}
+
+test("--keep loads a user's copy of a table and leaves the copy in place", async (t) => {
+  const { directory } = desk(t);
+  const copy = `${JSON.stringify(orders)}\n{"id":{"S":"o-1"}}\n`;
+  mkdirSync(join(directory, "kept"));
+  writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
+  writeFileSync(join(directory, "kept/backup.jsonl"), copy);
+  for (const warning of [/^$/, /backup.jsonl was not loaded/]) {
+    const { io, end, code } = await serveIn(t, directory, "--keep", "kept");
+    end();
+    t.is(await code, 0);
+    t.regex(io.written.err, warning);
+    t.is(readFileSync(join(directory, "kept/backup.jsonl"), "utf8"), copy);
+    t.regex(readFileSync(join(directory, "kept/orders.jsonl"), "utf8"), /o-1/);
+  }
+});
+
+test("a script moves the clock at its time, or says which step is wrong", async (t) => {
+  const { directory, type } = desk(t);
+  const write = (steps: unknown): void =>
+    writeFileSync(join(directory, "script.json"), JSON.stringify(steps));
+  write([{ at: "1s", skip: "1h" }]);
+  writeFileSync(join(directory, "orders.json"), JSON.stringify(orders));
+  const { url, end, code } = await serveIn(t, directory, "--script", "script.json");
+  await fetch(`${url}/_quorate/clock`, { method: "POST", body: "2s" });
+  let age = 0;
+  for (let looks = 0; looks < 1_000 && age < 3_600_000; looks += 1) {
+    age = Number.parseInt(JSON.parse(await (await fetch(`${url}/_quorate`)).text()).age, 10);
+  }
+  t.true(age >= 3_600_000, `${age}`);
+  end();
+  await code;
+  write([{ at: "1s", leap: "1h" }]);
+  const wrong = await type("serve", "--script", "script.json");
+  t.regex(
+    wrong.err,
+    /cannot use the script script.json: step 1: there is no "leap"; the nearest is/,
+  );
+});
+
+test("flags that cannot be meant are refused", async (t) => {
+  const { type } = desk(t);
+  t.regex(
+    (await type("serve", "--port", "http")).err,
+    /--port is "http": expected a number from 0/,
+  );
+  t.regex((await type("serve", "--lag", "long")).err, /--lag is "long": expected a length of time/);
+});
+
+const python = `
+import boto3, sys
+made = dict(endpoint_url=sys.argv[1], region_name="us-east-1", aws_access_key_id="any", aws_secret_access_key="any")
+table = boto3.resource("dynamodb", **made).Table("orders")
+table.put_item(Item={"id": "p-1", "tags": {"a", "b"}})
+print(sorted(table.get_item(Key={"id": "p-1"}, ConsistentRead=True)["Item"]["tags"]))
+`;
+
+const cases = [
+  {
+    name: "boto3",
+    needs: "boto3",
+    command: () => [findPythonWithBoto3()!, "-c", python],
+    expected: /^\['a', 'b'\]/,
+  },
+  {
+    name: "the aws command line",
+    needs: "aws",
+    command: () => ["aws", "dynamodb", "list-tables", "--output", "text", "--endpoint-url"],
+    expected: /^TABLENAMES\s+orders/,
+  },
+];
+
+for (const { name, needs, command, expected } of cases) {
+  test(`${name} talks to it, checksums and all [needs ${needs}]`, async (t) => {
+    const { url, end, code } = await serve(t);
+    const out = await run([...command(), url]).finally(end);
+    await code;
+    t.regex(out, expected);
+  });
+}
+
+function run([program = "", ...words]: readonly string[]): Promise<string> {
+  const own = { AWS_ACCESS_KEY_ID: "any", AWS_SECRET_ACCESS_KEY: "any", AWS_REGION: "us-east-1" };
+  const child = spawn(program, words, {
+    env: {
+      ...process.env,
+      ...own,
+      AWS_DEFAULT_REGION: "us-east-1",
+      AWS_EC2_METADATA_DISABLED: "true",
+    },
+  });
+  let out = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (piece) => (out += piece));
+  return new Promise((resolve, reject) => {
+    child.on("error", reject);
+    child.on("close", () => resolve(out));
+  });
+}

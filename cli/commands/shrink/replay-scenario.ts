@@ -1,0 +1,119 @@
+import type { CaseResult } from "../../../properties/result.ts";
+import { checksOf } from "../../../properties/system-checks.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
+import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
+import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
+import { scriptedScenario } from "../../../scenarios/engine/shrinking/scripted-scenario.ts";
+import { isBreach, scriptOptions } from "../../../scenarios/engine/shrinking/trial.ts";
+import { didYouMean } from "../../nearest.ts";
+import { scenarioAsked } from "../../options/scenario-asked.ts";
+import { checkChanges } from "../../options/settings.ts";
+import { UsageError } from "../../usage-error.ts";
+import { compareShrunkRun, type ShrunkComparison } from "../replay/shrunk-comparison.ts";
+import { describeVersionChange, hasStateFingerprint } from "../replay/stored-version.ts";
+import { type ScenarioFile, scriptOf } from "./scenario-file.ts";
+
+/** What a shrunk scenario came to when it was run again: what `replay --json` prints. */
+export interface ScenarioReplay {
+  /** The check broke again. */
+  readonly reproduced: boolean;
+  /** And nothing in `compared` differs. */
+  readonly identical: boolean;
+  readonly compared: ShrunkComparison["compared"];
+  readonly sentence: string;
+  readonly scenario: string;
+  readonly case: string;
+  readonly seed: number;
+  readonly property: string;
+  /** Fingerprints. */
+  readonly recorded: string;
+  readonly now: string;
+}
+
+/** @throws UsageError for a file of a case that is no more, or of machines and clients that cannot be */
+export function replayScenario(own: Scenario, file: ScenarioFile): ScenarioReplay {
+  const { seed, breaks, fingerprint: recorded, table, load } = file;
+  const scenario = scenarioAsked(resolveScenario(own, file), {
+    ...(table && { table }),
+    ...(load && { load }),
+  });
+  const { property } = breaks;
+  checkChanges(scenario, file.changes);
+  const chosen = caseNamed(scenario, file);
+  const output = runAgain(scenario, chosen, file);
+  const result = output.recording.result.cases[0]!;
+  const checks = listChecks(chosen, result);
+  if (!checks.includes(property)) {
+    const hint = didYouMean(property, checks);
+    throw new UsageError(`${scenario.name} has no check "${property}"${hint}`);
+  }
+  const found = result.properties.find((each) => isBreach(each, property));
+  const now = result.fingerprint;
+  const { isSame, compared, phrase } = compareShrunkRun(file, output, found?.at);
+  const identical = found !== undefined && isSame;
+  const sentence =
+    found === undefined
+      ? describePass(property, result)
+      : `${property} breaks again, ${phrase}: ${found.reason}.`;
+  return {
+    reproduced: found !== undefined,
+    identical,
+    compared,
+    sentence: identical ? sentence : sentence + describeVersionChange(file),
+    scenario: scenario.name,
+    case: file.case,
+    seed,
+    property,
+    recorded,
+    now,
+  };
+}
+
+/** A result omits checks that had nothing to check, which is common once the bug is fixed. */
+function listChecks({ system }: Case, { properties, evidence }: CaseResult): string[] {
+  const { invariants, guarantees = [] } = checksOf(system);
+  const checks = [
+    ...properties,
+    ...(evidence?.skipped ?? []),
+    ...invariants,
+    ...guarantees.map(({ property }) => property),
+  ];
+  return [...new Set(checks.map(({ name }) => name)), "assertions"];
+}
+
+/** A check that did not run has not passed. */
+function describePass(property: string, { properties, evidence }: CaseResult): string {
+  const unchecked = [
+    ...properties.filter(({ verdict }) => verdict === "unknown"),
+    ...(evidence?.skipped ?? []),
+  ].find(({ name }) => name === property);
+  return unchecked === undefined
+    ? `${property} no longer fails.`
+    : `${property} could not be checked: ${unchecked.reason}.`;
+}
+
+function runAgain(scenario: Scenario, chosen: Case, file: ScenarioFile) {
+  try {
+    const scripted = scriptedScenario(scenario, chosen, scriptOf(file), file.breaks.property);
+    return runScenario(scripted, {
+      ...scriptOptions(file, false),
+      ...(hasStateFingerprint(file) && { hashStates: true }),
+    });
+  } catch (error) {
+    if (error instanceof RangeError) throw new UsageError(error.message);
+    throw error;
+  }
+}
+
+/** The case of this name, as results have it. */
+export function caseNamed(
+  scenario: Scenario,
+  { case: name, seed, changes }: Pick<ScenarioFile, "case" | "seed" | "changes">,
+): Case {
+  const prepared = prepare(scenario, { seed, changes });
+  const found = prepared.find((each) => each.name === name || each.chosen.name === name);
+  if (found !== undefined) return found.chosen;
+  const names = prepared.map((each) => `"${each.name}"`).join(", ");
+  throw new UsageError(`${scenario.name} has no case "${name}": expected one of ${names}`);
+}

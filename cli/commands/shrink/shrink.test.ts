@@ -1,0 +1,134 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { desk } from "../../commands.test-helper.ts";
+
+const wrong = ["shrink", "all-well", "--seed", "1", "--bug", "ack-before-quorum"];
+
+test("a failing seed becomes a file that reproduces it, with each operation in words", async (t) => {
+  const { type, directory } = desk(t);
+  const { code, out } = await type(...wrong, "--out", "least.json");
+  t.is(code, 1);
+  t.regex(out, /^Shrunk to \d requests? and 0 faults in .* \(from /);
+  t.regex(out, /\n {2}[\d.]+ ms client-[abc]-1 put key-\d \(r\d+\)\n/);
+  t.regex(
+    out,
+    /\nreplay: npx quorate replay least\.json\nverdict: broken — acknowledged-is-durable/,
+  );
+  const replay = await type("replay", "least.json", "--json");
+  t.is(replay.code, 0);
+  const { reproduced, identical, property } = JSON.parse(replay.out);
+  t.deepEqual(
+    { reproduced, identical, property },
+    { reproduced: true, identical: true, property: "acknowledged-is-durable" },
+  );
+  await type(...wrong, "--out", "again.json");
+  const text = (name: string) => readFileSync(join(directory, name), "utf8");
+  t.is(text("again.json"), text("least.json"));
+});
+
+test("a shrunk scenario whose cause is taken away does not break any more", async (t) => {
+  const { type, directory } = desk(t);
+  await type(...wrong, "--out", "least.json");
+  const path = join(directory, "least.json");
+  const mend = (change: (file: Record<string, unknown>) => object) =>
+    writeFileSync(path, JSON.stringify(change(JSON.parse(readFileSync(path, "utf8")))));
+  mend((file) => ({ ...file, changes: {} }));
+  const { code, out } = await type("replay", "least.json", "--quiet");
+  t.is(code, 1);
+  t.is(out, "not reproduced — acknowledged-is-durable no longer fails.\n");
+  mend((file) => ({ ...file, faults: [{ says: "", fault: { kind: "crush" } }] }));
+  const damaged = await type("replay", "least.json");
+  t.is(damaged.code, 254);
+  t.true(damaged.err.includes('least.json is damaged: Fault 1: there is no kind "crush"'));
+});
+
+test("what cannot be shrunk gives way to what can, and is named if it was asked for", async (t) => {
+  const { type } = desk(t);
+  const { code, out } = await type("shrink", "two-breaks", "--seed", "1");
+  t.is(code, 1);
+  t.regex(out, /\nverdict: broken — always-broken fails: as always\.\n$/);
+  const alone = await type("shrink", "two-breaks", "--seed", "1", "--property", "alone");
+  t.is(alone.code, 2);
+  t.regex(alone.out, /^verdict: unknown — cannot shrink alone: a numeric expectation needs/);
+});
+
+test("a seed on which nothing breaks has nothing to shrink", async (t) => {
+  const { code, out } = await desk(t).type("shrink", "all-well", "--seed", "1");
+  t.is(code, 0);
+  t.is(out, "verdict: holds — no check fails on this seed: there is nothing to shrink.\n");
+});
+
+test("a failing sweep ends in its shortest failures, shrunk", async (t) => {
+  const { type } = desk(t);
+  const words = [
+    "sweep",
+    "all-well",
+    "--bug",
+    "ack-before-quorum",
+    "--seeds",
+    "1..2",
+    "--jobs",
+    "1",
+  ];
+  const { code, out } = await type(...words, "--out", "found");
+  t.is(code, 1);
+  const [, path = ""] = /\nreplay: npx quorate replay (\S+)\n/.exec(out) ?? [];
+  t.regex(path, /^found\/all-well-\d-dynamodb-acknowledged-is-durable\.json$/);
+  t.is((await type("replay", path)).code, 0);
+});
+
+test("a run that is cut short is replayed as it was", async (t) => {
+  const { type } = desk(t);
+  const words = ["run", "two-cases", "--seed", "3", "--for", "500ms", "--main-only", "--quiet"];
+  t.is((await type(...words, "--out", "short")).code, 0);
+  const { code, out } = await type("replay", "short", "--quiet");
+  t.is(code, 0);
+  t.true(out.startsWith("identical — "));
+});
+
+test("pinned draws of an edited file take effect, and mistakes in them are reported", async (t) => {
+  const { type, directory } = desk(t);
+  const file = JSON.parse((await type(...wrong, "--json")).out);
+  const replay = (change: object) => {
+    writeFileSync(join(directory, "edited.json"), JSON.stringify({ ...file, ...change }));
+    return type("replay", "edited.json", "--json");
+  };
+  const [put] = file.operations;
+  const pin = {
+    request: put.ids[0],
+    kind: "message",
+    subject: `put from client to router-${put.zone}`,
+    index: 0,
+    value: 7_000,
+  };
+  t.like(JSON.parse((await replay({ pinnedDraws: [pin] })).out), {
+    reproduced: true,
+    identical: false,
+  });
+  for (const [change, message] of [
+    [{ pinnedDraws: [{ ...pin, kind: "mesage" }] }, /"pinnedDraws\[0\].kind" is "mesage".*message/],
+    [{ pinnedDraws: [{ ...pin, value: -1 }] }, /value" should be a whole number/],
+    [{ pinnedDraws: [{ ...pin, window: 0 }] }, /either "request" or "window"/],
+    [{ operations: [put, put] }, /request ID \d+ is used twice/],
+    [{ drawSeed: undefined }, /require a "drawSeed"/],
+  ] as const) {
+    const { code, err } = await replay(change);
+    t.is(code, 254);
+    t.regex(err, message);
+  }
+  const { code, out } = await replay({ breaks: { property: "assertions", reason: "" } });
+  t.is(code, 1, "a fixed assertion has no row in the result, but is a valid check");
+  t.regex(out, /assertions no longer fails/);
+});
+
+test("a failure that the injected bug did not cause is reported as such", async (t) => {
+  const { out } = await desk(t).type(
+    "shrink",
+    "two-breaks",
+    ...wrong.slice(2),
+    "--property",
+    "always-broken",
+  );
+  t.regex(out, /\nThe check also fails without the injected bug\.\n/);
+});

@@ -1,0 +1,98 @@
+import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import test from "ava";
+import { barriers, openBrowser, openPage } from "../../../reports/browser/browser.test-helper.ts";
+import { desk } from "../../commands.test-helper.ts";
+
+const released = (name: string): string =>
+  fileURLToPath(new URL(`../../released/${name}`, import.meta.url));
+const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
+
+test("runs and sweeps are listed, earlier versions' too, and what is stored later is added [long]", async (t) => {
+  const { type, directory } = desk(t).with({ now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)) });
+  const list = () => readFileSync(join(directory, "store/index.html"), "utf8");
+  await type(...sweep);
+  await type("run", "goes-wrong", "--seed", "3", "--quiet");
+  cpSync(released("run"), join(directory, "store/old"), { recursive: true });
+  mkdirSync(join(directory, "store/sweeps/shard"), { recursive: true });
+  copyFileSync(released("one.jsonl"), join(directory, "store/sweeps/shard/results.jsonl"));
+
+  const { code, out, err } = await type("stored");
+  t.is(code, 0, err);
+  t.is(out, "2 runs, 2 sweeps\nopen store/index.html\n");
+  const links = [...list().matchAll(/<a href="([^"]+)">([^<]+)/g)].map(([, ...link]) => link);
+  t.like(links, [["sweeps/shard/sweep.html", "2 scenarios"]]);
+  t.deepEqual(links[2], ["goes-wrong/20261223T090500.000Z/report.html", "goes-wrong"]);
+  t.regex(list(), /2026-12-23 09:05:00/);
+  const drawn = readFileSync(join(directory, "store/sweeps/shard/sweep.html"), "utf8");
+  t.regex(drawn, /Every check held in all 2 runs of 2 scenarios\. ?.*2 of 4 planned runs/s);
+
+  await type("run", "all-well", "--seed", "8", "--quiet");
+  t.regex(list(), /3 runs and 2 sweeps/);
+  await type("run", "all-well", "--seed", "8", "--quiet", "--out", "elsewhere");
+  t.regex(list(), /3 runs and 2 sweeps/);
+});
+
+test("the list can be searched and sorted [needs chromium]", async (t) => {
+  const browser = await openBrowser(t);
+  const { type, directory } = desk(t);
+  for (const seed of ["10", "9"])
+    await type("run", "all-well", "--seed", seed, "--out", `runs/${seed}`);
+  await type("run", "goes-wrong", "--seed", "1", "--out", "runs/wrong");
+  await type("stored", "runs");
+  const text = readFileSync(join(directory, "runs/index.html"), "utf8");
+  const { page, errors, requests } = await openPage(t, browser, text);
+  const seeds = () => page.locator("tbody tr:visible td:nth-child(2)").allTextContents();
+  await page.getByRole("button", { name: "Seed" }).click();
+  t.deepEqual(await seeds(), ["1", "9", "10"]);
+  await page.getByRole("button", { name: "Seed" }).click();
+  t.deepEqual(await seeds(), ["10", "9", "1"]);
+  await page.getByLabel("Find").fill("broken wrong");
+  t.deepEqual(await seeds(), ["1"]);
+  t.is(await page.locator("#found").textContent(), "1 of 3");
+  t.deepEqual({ errors, requests }, { errors: [], requests: [] });
+  t.deepEqual(await barriers(page), []);
+});
+
+test("a sweep's own folder has its page drawn again", async (t) => {
+  const { type, directory } = desk(t);
+  await type(...sweep, "--out", "mine");
+  const page = () => readFileSync(join(directory, "mine/sweep.html"), "utf8");
+  const before = page();
+  writeFileSync(
+    join(directory, "mine/sweep.html"),
+    before.replace("Every check held", "Once upon a time"),
+  );
+  t.deepEqual(await type("stored", "mine"), { code: 0, out: "open mine/sweep.html\n", err: "" });
+  t.is(page(), before);
+});
+
+test("what is damaged is listed with the reason, beside the others", async (t) => {
+  const { type, directory } = desk(t);
+  await type(...sweep, "--out", "all/good");
+  await type(...sweep, "--out", "all/bad");
+  const results = join(directory, "all/bad/results.jsonl");
+  writeFileSync(results, readFileSync(results, "utf8").slice(0, -9));
+  const { code, out } = await type("stored", "all");
+  t.is(code, 0);
+  t.regex(
+    out,
+    /^no page for a sweep: all\/bad\/results\.jsonl, line 3, .+\n2 sweeps\nopen all\/index\.html\n$/,
+  );
+});
+
+test("a folder without runs, and one with somebody's own index.html, are refused in a sentence", async (t) => {
+  const { type, directory } = desk(t);
+  t.like(await type("stored"), {
+    code: 254,
+    err: "quorate: nothing is stored in store: expected a folder that `quorate run` or `quorate sweep` wrote into\n",
+  });
+  await type(...sweep, "--out", "all/good");
+  writeFileSync(join(directory, "all/index.html"), "dear diary\n");
+  t.like(await type("stored", "all"), {
+    code: 254,
+    err: "quorate: all/index.html is no list of stored runs: expected a folder without an index.html\n",
+  });
+  t.is(readFileSync(join(directory, "all/index.html"), "utf8"), "dear diary\n");
+});

@@ -1,0 +1,100 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { desk } from "../../commands.test-helper.ts";
+
+const figure = {
+  row: "reads that see the write at once",
+  model: "pbs",
+  with: { reads: 1, writes: 1 },
+  measure: "freshReads",
+  samples: 20_000,
+  published: 0.974,
+  tolerance: 0.01,
+};
+
+async function validated(t: ExecutionContext, content: unknown, ...more: readonly string[]) {
+  const here = desk(t);
+  const text = typeof content === "string" ? content : JSON.stringify(content);
+  writeFileSync(join(here.directory, "mine.json"), text);
+  return here.type("validate", "mine.json", ...more);
+}
+
+test("a reader's own row holds; with a wrong parameter it is broken, with few samples unknown", async (t) => {
+  const slowWrites = { ...figure.with, writeDelay: "exponential 5ms" };
+  const rows = [figure, { ...figure, with: slowWrites }, { ...figure, samples: 50 }];
+  const { code, out, err } = await validated(t, { rows }, "--json");
+  t.is(err, "");
+  t.is(code, 1);
+  const { verdict, rows: judged } = JSON.parse(out);
+  t.is(verdict, "broken");
+  t.deepEqual(
+    judged.map((each: { readonly verdict: string }) => each.verdict),
+    ["holds", "broken", "unknown"],
+  );
+  t.is((await validated(t, { rows: [figure] })).code, 0);
+  t.is((await validated(t, { rows: [{ ...figure, samples: 50 }] })).code, 2);
+});
+
+test("what --json prints under parameters gives the same figures as a file", async (t) => {
+  const first = await validated(t, { seed: 7, rows: [figure] }, "--json");
+  const { parameters, rows } = JSON.parse(first.out);
+  t.is((await validated(t, parameters, "--json")).out, first.out);
+  t.is((await validated(t, first.out, "--json")).out, first.out);
+  t.true(rows[0].measured.from < rows[0].measured.value);
+});
+
+test("a row may be held against a figure of another model", async (t) => {
+  const delay = "exponential 5ms";
+  const delays = { writeDelay: delay, acknowledgeDelay: delay, readDelay: delay };
+  const model = { ...delays, respondDelay: delay, writerKeepsCopy: true };
+  const published = { model: "pbs", with: model, measure: "freshReads", samples: 20_000 };
+  const row = { ...figure, model: "dynamo", with: { delay }, samples: 1_000, tolerance: 0.1 };
+  const { writerKeepsCopy: _, ...apart } = model;
+  const rows = [
+    { ...row, published },
+    { ...row, published: { ...published, with: apart } },
+  ];
+  const { out } = await validated(t, { rows }, "--json");
+  const judged: { readonly verdict: string; readonly published: number }[] = JSON.parse(out).rows;
+  t.deepEqual(
+    judged.map(({ verdict }) => verdict),
+    ["holds", "broken"],
+  );
+  t.true(judged.every(({ published: share }) => share > 0.4 && share < 1));
+});
+
+test("what is wrong in a file is told with the part, what was expected and the nearest name", async (t) => {
+  const { measure: _, ...unmeasured } = figure;
+  for (const [content, sentence] of [
+    [{ rows: [{ ...figure, model: "pbz" }] }, /"rows\[0\].model" is "pbz": did you mean pbs\?/],
+    [{ rows: [{ ...figure, measure: "freshRead" }] }, /"freshRead": did you mean freshReads\?/],
+    [{ rows: [{ ...figure, with: { read: 1 } }] }, /no setting "read": did you mean reads\?/],
+    [{ rows: [{ ...figure, with: { reads: 4 } }] }, /at most 3 copies, got 4 and 1/],
+    [{ rows: [{ ...figure, with: { writeDelay: "fast" } }] }, /"writeDelay" is "fast": expected/],
+    [{ rows: [unmeasured] }, /"rows\[0\].measure" should be a text, found nothing/],
+    [{ rows: [{ ...figure, samples: 1e12 }] }, /a whole number from 1 to 10000000/],
+    [
+      { rows: [{ ...figure, published: 55 }] },
+      /"published" is 55, and freshReads is a share: expe/,
+    ],
+    [{ rows: [{ ...figure, sample: 9 }] }, /there is no part "sample": did you mean samples\?/],
+    [{ rows: [figure], sed: 9 }, /mine.json: there is no part "sed": did you mean seed\?/],
+    [
+      { rows: [{ ...figure, published: { model: "pbs", measure: "readLatency" } }] },
+      /freshReads cannot be held against readLatency: expected a figure of the same unit/,
+    ],
+    [{ rows: [] }, /mine.json has no rows/],
+    [[figure], /mine.json is a list: expected an object with that list under "rows"/],
+    ["", /mine.json is empty/],
+    [{}, /"rows" should be a list, found nothing/],
+    ["{", /mine.json is damaged/],
+  ] as const) {
+    const { code, out, err } = await validated(t, content);
+    t.is(code, 254);
+    t.is(out, "");
+    t.regex(err, sentence);
+  }
+  const missing = await desk(t).type("validate", "none.json");
+  t.is(missing.err, "quorate: cannot read none.json: there is no such file or folder\n");
+});

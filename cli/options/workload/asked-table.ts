@@ -1,0 +1,11 @@
+import { tableLines } from "../../reading/tables/table-text.ts";
+import type { RunFile } from "../../run-store/run-file.ts";
+import { withQuantities } from "./table-quantities.ts";
+import { readTold } from "./told-load.ts";
+
+/** The table of a file as the run has it, with what flags say of it; none without a file. */
+export const askedTable = ({
+  table,
+  load = {},
+}: Pick<RunFile, "table" | "load">): readonly string[] =>
+  table === undefined ? [] : tableLines(withQuantities(table.described, readTold(load).table));

@@ -1,0 +1,285 @@
+import { cpSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
+import { desk } from "../../commands.test-helper.ts";
+import { withQuantities } from "./table-quantities.ts";
+import { readTold } from "./told-load.ts";
+
+const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+
+test("a rate may be even, rise, or come in parts", (t) => {
+  t.deepEqual(readTold({ rate: "5k/s" }).load.rate, [{ from: 5_000, to: 5_000 }]);
+  t.deepEqual(readTold({ rate: "0..600/min" }).load.rate, [{ from: 0, to: 10 }]);
+  t.deepEqual(readTold({ rate: "0/s:5min,80/s:10s" }).load.rate, [
+    { from: 0, to: 0, length: 300_000_000 },
+    { from: 80, to: 80, length: 10_000_000 },
+  ]);
+});
+
+test("what says no such quantity gets a sentence with one that does", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  for (const [flag, text, expected] of [
+    ["--rate", "fast", "requests a second such as 5000/s"],
+    ["--rate", "5/s:x", "requests a second such as 5000/s"],
+    ["--writes", "2", "the share of requests that write"],
+    ["--item-bytes", "500KB", "the size of an item"],
+    ["--keys", "zipf:x:10", "how many, such as 100k"],
+    ["--clients", "0", "a whole number from 1"],
+    ["--length", "5", "a virtual length of time"],
+  ] as const) {
+    const { code, err } = await type("run", "my-table", flag, text);
+    t.is(code, 254);
+    t.true(err.startsWith(`quorate: ${flag} is "${text}": expected ${expected}`), err);
+  }
+});
+
+test("a run under a told load says so, and is run again by what it prints [long]", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--length", "2s"];
+  const first = await type("run", "my-table", "--seed", "1", ...load, "--json", "--out", "here");
+  t.is(first.code, 0);
+  const { replay, changes, cases } = JSON.parse(first.out);
+  t.is(replay, `npx quorate run my-table --seed 1 ${load.join(" ")}`);
+  t.deepEqual(changes, [{ name: "another load", text: load.join(" ") }]);
+  const { billedWriteUnits, acknowledged } = cases[0].measures;
+  t.is(billedWriteUnits.value, 2 * acknowledged.value);
+  t.regex((await type("replay", "here")).out, /\nidentical — /);
+});
+
+test("requests come at the rate that was told, at its time", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--json", "--no-report"];
+  const written = async (...rate: readonly string[]): Promise<number> =>
+    JSON.parse((await type(...words, ...rate)).out).cases[0].measures.acknowledged.value;
+  const ramp = await written("--rate", "0..200/s:4s");
+  t.true(ramp > 340 && ramp < 460, `${ramp} of some 400`);
+  const burst = await written("--rate", "0/s:10s,200/s:2s");
+  t.true(burst > 340 && burst < 460, `${burst} of some 400`);
+});
+
+test("requests are of the kinds that were told, in their shares", (t) => {
+  const mixOf = (requests: string) => readTold({ requests }).load.requests?.mix;
+  t.deepEqual(mixOf("query"), { query: 1 });
+  t.deepEqual(mixOf("get=7, put-if-absent=3"), { get: 7, putIfAbsent: 3 });
+  const { load, table } = readTold({ requests: "transact-add-one" });
+  t.like(load.requests?.transactions, { items: 2, hot: 1, writes: "update" });
+  t.deepEqual(table, { transactions: true });
+  for (const wrong of ["", "gets", "put,put", "put=0", "put=x", "transact-put,transact-add-one"]) {
+    t.throws(() => readTold({ requests: wrong }), { message: /expected one or more of get, / });
+  }
+});
+
+test("a table whose load asks for transactions has them", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["--requests", "transact-put,transact-get", "--rate", "20/s", "--length", "1s"];
+  const { code, out } = await type(
+    "run",
+    "my-table",
+    "--seed",
+    "1",
+    ...words,
+    "--json",
+    "--no-report",
+  );
+  t.is(code, 0);
+  const { transactWrites, requestsServed } = JSON.parse(out).cases[0].measures;
+  t.true(transactWrites.value > 0);
+  t.is(requestsServed.value, 1);
+});
+
+test("clients of a global table may be in all of its Regions, and only of one [long]", async (t) => {
+  const { type, directory } = desk(t).with({ scenarios });
+  const files = new URL("../../../docs/example", import.meta.url);
+  cpSync(files, join(directory, "docs"), { recursive: true });
+  const words = [
+    "run",
+    "my-table",
+    "--seed",
+    "1",
+    "--all-regions",
+    "--rate",
+    "60/s",
+    "--length",
+    "2s",
+  ];
+  const table = ["--table", "docs/tables.yaml#Carts"];
+  const { code, out } = await type(...words, ...table, "--json", "--no-report");
+  t.is(code, 0);
+  const { requests } = JSON.parse(out).cases[0].measures;
+  t.true(requests.value > 80 && requests.value < 160, `${requests.value} of some 120`);
+  const alone = await type(...words);
+  t.is(alone.code, 254);
+  t.regex(alone.err, /--all-regions is about a global table: expected a --table with Regions/);
+});
+
+test("a scenario whose load is not one says which is", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const { code, err } = await type("run", "hot-partition", "--rate", "5/s");
+  t.is(code, 254);
+  t.regex(err, /tenants with loads of their own.*expected a scenario such as my-table/);
+});
+
+test("flags say of a table what no file does, and its indexes follow its mode [long]", async (t) => {
+  const { type, directory } = desk(t).with({ scenarios });
+  const table = {
+    TableName: "orders",
+    KeySchema: [{ AttributeName: "pk", KeyType: "HASH" }],
+    BillingMode: "PAY_PER_REQUEST",
+    GlobalSecondaryIndexes: [
+      { IndexName: "by-state", KeySchema: [{ AttributeName: "state", KeyType: "HASH" }] },
+    ],
+  };
+  writeFileSync(join(directory, "table.json"), JSON.stringify(table));
+  const load = ["--rate", "100/s", "--writes", "1", "--length", "2s", "--attributes", "state=1"];
+  const words = ["run", "my-table", "--seed", "1", "--table", "table.json", "--wcu", "30", ...load];
+  const { changes } = JSON.parse((await type(...words, "--no-report", "--json")).out);
+  t.regex(changes[0].text, /^orders: key pk; provisioned, 30 read and 30 write units a second;/);
+  const { out } = await type(...words, "--no-report");
+  t.regex(out, /\ntable +orders: key pk; provisioned, 30 read and 30 write units a second\n/);
+  t.regex(out, /index by-state: key state; shows all; provisioned, 30 read and 30 write\s+units/);
+  t.regex(out, /requests served, \d+ refused/);
+  const wrong = await type("run", "my-table", "--table", "table.json", "--attributes", "stat=1");
+  t.is(wrong.err, 'quorate: no index is by the attribute "stat": expected one of state\n');
+});
+
+test("a table on demand is refused above its own maximum, and takes at once what it was warmed up for", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report", "--quiet"];
+  const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
+  t.regex(most.out, /refused \(TableWriteMaxOnDemandThroughputExceeded\)/);
+  const both = await type(...words, "--max-wcu", "20", "--wcu", "20");
+  t.is(both.code, 254);
+  const bare: Partial<DescribedTable> = {};
+  const { capacity } = withQuantities(bare, { warmWcu: 6_000 });
+  t.deepEqual(capacity, { mode: "on-demand", warmWrite: 6_000 });
+  const bought = withQuantities(bare, { wcu: { least: 5, most: 5 }, warmWcu: 6_000 }).capacity;
+  t.deepEqual(bought, { mode: "provisioned", write: 5, read: 5, warmWrite: 6_000 });
+});
+
+test("--sdk says whose retries clients have", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = [
+    "run",
+    "my-table",
+    "--seed",
+    "1",
+    "--rate",
+    "5/s",
+    "--length",
+    "1s",
+    "--no-report",
+  ];
+  const { replay, cases } = JSON.parse((await type(...words, "--sdk", "java", "--json")).out);
+  t.regex(replay, / --set client\.sdk=java/);
+  t.is(cases.length, 1);
+  const { code, err } = await type(...words, "--sdk", "jave");
+  t.is(code, 254);
+  t.regex(err, /"jave": expected one of javascript, java, botocore-1\.43; the nearest is java\n$/);
+});
+
+test("items have the size that was told, with keys and attributes [long]", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["--rate", "50/s", "--writes", "1", "--length", "2s", "--item-bytes", "1KB"];
+  for (const sorts of ["20", "time", "random"]) {
+    const run = await type(
+      "run",
+      "my-table",
+      ...words,
+      "--sort-keys",
+      sorts,
+      "--json",
+      "--no-report",
+    );
+    const { billedWriteUnits, acknowledged } = JSON.parse(run.out).cases[0].measures;
+    t.is(billedWriteUnits.value, acknowledged.value, sorts);
+  }
+});
+
+test("the rate stays that of items when they come in batches", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["run", "my-table", "--seed", "1", "--rate", "300/s", "--writes", "1"];
+  const run = await type(...words, "--length", "2s", "--batch", "25", "--json", "--no-report");
+  const { batches, requests } = JSON.parse(run.out).cases[0].measures;
+  t.is(requests.value, 25 * batches.value);
+  t.true(requests.value > 300 && requests.value < 900, `${requests.value} of some 600`);
+});
+
+test("a filter is for an attribute that items have", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const { code, err } = await type("run", "my-table", "--requests", "scan", "--filter", "state");
+  t.is(code, 254);
+  t.is(err, 'quorate: no item has the attribute "state": expected a table with an index\n');
+});
+
+test("items that are there when the load begins expire, and are gone for nothing", async (t) => {
+  const { type, directory } = desk(t).with({ scenarios });
+  cpSync(new URL("../../../docs/example/tables.yaml", import.meta.url), join(directory, "t.yaml"));
+  const words = ["run", "my-table", "--seed", "1", "--table", "t.yaml#Sessions", "--no-report"];
+  const load = ["--keys", "600", "--items", "500", "--attributes", "until=1s", "--writes", "0"];
+  const soon = ["--set", "expiryDelayMost=1s", "--set", "expiryInterval=200ms", "--length", "4s"];
+  const { cases } = JSON.parse((await type(...words, ...load, ...soon, "--json")).out);
+  t.is(cases[0].verdict, "holds");
+  t.is(cases[0].measures.expiredItems.value, 500);
+  t.is(cases[0].measures.billedWriteUnits?.value ?? 0, 0);
+});
+
+const twoSeconds = "run my-table --seed 1 --rate 150/s --length 2s --no-report".split(" ");
+
+test("writes may require several attributes, and are paid for where they are refused", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const load = ["--writes", "1", "--item-bytes", "2KB", "--attributes", "state=3,owner=2"];
+  const run = await type(...twoSeconds, ...load, "--condition", "state,owner", "--json");
+  const { requests, conditionsFailed, billedWriteUnits } = JSON.parse(run.out).cases[0].measures;
+  const share = conditionsFailed.value / requests.value;
+  t.true(share > 0.75 && share < 0.92, `${share} of some 5/6`);
+  t.is(billedWriteUnits.value, 2 * requests.value);
+  const unknown = await type(...twoSeconds, ...load, "--condition", "state,owner,shop");
+  t.is(unknown.code, 254);
+  t.regex(unknown.err, /nobody says what values "shop" has: expected it among --attributes/);
+});
+
+test("who is told what the item is need not read it before the next try", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const load = ["--requests", "put-if-unchanged", "--keys", "20", "--json"];
+  const failed = async (...more: readonly string[]): Promise<number> =>
+    JSON.parse((await type(...twoSeconds, ...load, ...more)).out).cases[0].measures.conditionsFailed
+      .value;
+  const [blind, told] = [await failed(), await failed("--old-item")];
+  t.true(told < 0.9 * blind, `${told} and ${blind}`);
+});
+
+test("a function that waits for its batches to fill is called less often [long]", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  const words = ["run", "my-table", "--seed", "1", "--rate", "100/s", "--writes", "1", "--json"];
+  const measuresWith = async (mapping: string) => {
+    const run = await type(...words, "--length", "3s", "--no-report", "--function", mapping);
+    return JSON.parse(run.out).cases[0].measures;
+  };
+  const [soon, late] = [await measuresWith("batch=100"), await measuresWith("window=1s")];
+  t.is(soon.streamApplied.value, late.streamApplied.value);
+  t.true(late.streamFunctionCalls.value < soon.streamFunctionCalls.value / 2);
+  t.true(late.streamLagP50.value > soon.streamLagP50.value);
+  const lanes = ["--length", "1s", "--no-report", "--check", "--function", "window=1s,parallel=2"];
+  t.is((await type(...words, ...lanes)).code, 0);
+});
+
+test("callers who still write when a run ends do not make its replicas differ [long]", async (t) => {
+  const { type } = desk(t).with({ scenarios });
+  // These retries wait up to 25 s, and two of them come 3 ms before the end.
+  const load = ["--wcu", "20", "--rate", "40/s:20s", "--writes", "1", "--sdk", "botocore-1.43"];
+  const { code, out } = await type("run", "my-table", "--seed", "1", ...load, "--quiet");
+  t.is(code, 0, out);
+});
+
+test("auto scaling raises a throttled table to its maximum capacity", async (t) => {
+  const workload = "--wcu 1..2 --rate 10/s:15s --writes 1".split(" ");
+  const settings = ["scalingPeriod", "alarmDelay", "tableUpdate"].flatMap((name) => [
+    "--set",
+    `${name}=1s`,
+  ]);
+  const { out } = await desk(t)
+    .with({ scenarios })
+    .type("run", "my-table", "--seed", "1", ...workload, ...settings, "--json", "--no-report");
+  t.is(JSON.parse(out).cases[0].measures.writeUnitsBought.value, 2);
+});

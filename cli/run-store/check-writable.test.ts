@@ -1,0 +1,47 @@
+/** What cannot be kept is refused before anything runs: these scenarios would fail if they did. */
+
+import { execFile } from "node:child_process";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { platform } from "node:process";
+import test from "ava";
+import { cliArguments } from "../../scripts/node-arguments.ts";
+import { desk } from "../commands.test-helper.ts";
+
+const notAFolder = "a part of the path is a file, not a folder";
+
+for (const [line, sentence] of [
+  ["run crashes --out file/below", `cannot write into file/below: ${notAFolder}`],
+  ["run --claims T1 --out file", `cannot write into file/crashes: ${notAFolder}`],
+  ["sweep crashes --seeds 1..2 --out file/below", `cannot write into file/below: ${notAFolder}`],
+  ["compare crashes --out file/below", `cannot write into file/below: ${notAFolder}`],
+  ["shrink crashes --seed 1 --out file/below", `cannot write file/below: ${notAFolder}`],
+  ["shrink crashes --seed 1 --out folder", "cannot write folder: it is a folder"],
+] as const) {
+  test(`nothing runs for a place that cannot be written: ${line}`, async (t) => {
+    const { directory, type } = desk(t);
+    writeFileSync(join(directory, "file"), "mine");
+    mkdirSync(join(directory, "folder"));
+    const { code, out, err } = await type(...line.split(" "));
+    t.deepEqual({ code, out, err }, { code: 254, out: "", err: `quorate: ${sentence}\n` });
+    t.deepEqual(readdirSync(directory), ["file", "folder"]);
+  });
+}
+
+const testOnLinux = platform === "linux" ? test : test.skip;
+
+testOnLinux("nothing runs where there is no room for a file [needs sh]", async (t) => {
+  const { directory } = desk(t);
+  const quorate = [process.execPath, ...cliArguments];
+  const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];
+  // Files of at most a few KB, as if the disk were full behind them.
+  const shell = ["-c", 'ulimit -f 8 && exec "$@"', "sh", ...quorate, ...words];
+  const said = await new Promise((resolve) => {
+    execFile("sh", shell, { cwd: directory }, (error, out, err) =>
+      resolve({ code: error?.code, out, err }),
+    );
+  });
+  const why = "the file would be larger than allowed";
+  t.deepEqual(said, { code: 254, out: "", err: `quorate: cannot write into kept: ${why}\n` });
+  t.deepEqual(readdirSync(directory), []);
+});

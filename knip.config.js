@@ -1,0 +1,36 @@
+import { formatStub, readManifest } from "./scripts/write-stubs.js";
+
+export default {
+  entry: [
+    "api/*.{ts,yaml}",
+    "api/compat/released-entry-points.ts",
+    "cli/catalog/write-index.ts",
+    "cli/commands/site/playground-worker.ts",
+    "cli/commands/sweep/worker.ts",
+    "cli/fixtures/*.ts",
+    "scripts/{ava-setup,check-programs,declare-tests,import-compiled,loader-hooks,register}.js",
+    "docs/your-own-code/*.js",
+    ".ci/{own-code,released-names}.js",
+    "bench/{main,sdk-process,sweep-process}.ts",
+    "scenarios/catalog/*/*.ts",
+    "scenarios/systems/*/bugs.ts",
+    "**/*.test.ts",
+  ],
+  project: [
+    "{sim,scenarios,properties,reports,aws,api,cli,bench}/**/*.ts",
+    "scripts/*.{js,ts}",
+    "api/*.yaml",
+    "docs/your-own-code/*.js",
+  ],
+  // A released name counts as used.
+  compilers: {
+    yaml: (_text, path) =>
+      !path.endsWith("api/manifest.yaml")
+        ? ""
+        : [...new Set(readManifest().values())]
+            .map((stub) => formatStub(stub, (source) => `../${source}`, true))
+            .join(""),
+  },
+  ignoreExportsUsedInFile: true,
+  ignoreBinaries: ["initdb", "mysqld", "postgres", "redis-server"],
+};

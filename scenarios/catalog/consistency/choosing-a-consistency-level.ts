@@ -1,0 +1,119 @@
+import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
+import { timesThatOf, within } from "../../../properties/figures/figures.ts";
+import { allServed } from "../../../properties/histories/all-served.ts";
+import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
+import { cassandraAt } from "../../systems/cassandra.ts";
+import { dynamodb } from "../../systems/dynamodb.ts";
+
+/** Clocks are exact here, so that stale reads are due to the level alone. */
+const clockError = seconds(0);
+
+const slower = (measure: string, atLeast: number, than: string, why: string) =>
+  holds(timesThatOf(than, measure, { atLeast }, "More answers take longer.", why));
+
+const neverStale = holds(
+  within(
+    "staleReads",
+    { atMost: 0 },
+    "No read misses a write that was acknowledged before it began.",
+    "two of three overlap any other two",
+  ),
+);
+
+/**
+ * A read is stale only if it arrives within a fraction of a millisecond after a write to its key. The
+ * main workload has less than one such read per run. This one has about 20.
+ */
+const hotKey = {
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 1_500 }),
+    writes: 0.5,
+    reads: "strong",
+    keys: uniformKeys({ keys: 1 }),
+  }),
+  duration: seconds(3),
+};
+
+export default scenario({
+  name: "choosing-a-consistency-level",
+  topic: "consistency",
+  question:
+    "In Cassandra each request says how many replicas must answer: what does each level cost, and what does it spare?",
+  answer: ({ figure }) => [
+    `A read takes ${figure("eventualReadLatencyP50", "ONE")} at ONE and ${figure("eventualReadLatencyP50", "QUORUM")} at QUORUM; on a hot key, ${figure("staleReads", "ONE, hot key")} of reads are stale at ONE and none at QUORUM.`,
+    "Two quorums share a replica, and a single one may have missed the newest write.",
+  ],
+  source: "Cassandra's manual, consistency levels; developer guide, read consistency (in contrast)",
+  claims: ["W7"],
+  figures: { W7: ["eventualReadLatencyP50", "writeLatencyP50", "staleReads"] },
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 4 })),
+    ...region,
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 400 }),
+    writes: 0.5,
+    reads: "strong",
+    keys: uniformKeys({ keys: 8 }),
+  }),
+  faults: [],
+  duration: seconds(5),
+  seeds: { first: 1, count: 200 },
+
+  cases: [
+    {
+      name: "ONE",
+      system: cassandraAt("ONE", { clockError }),
+      expect: [
+        holds(allServed),
+        holds(cassandraReplicasConverge),
+        reached("write-acknowledged", 800),
+      ],
+    },
+    {
+      name: "QUORUM",
+      system: cassandraAt("QUORUM", { clockError }),
+      expect: [
+        holds(allServed),
+        holds(cassandraReplicasConverge),
+        neverStale,
+        slower("writeLatencyP50", 1.2, "ONE", "the second of three answers"),
+        slower("eventualReadLatencyP50", 1.5, "ONE", "the answer of another zone"),
+      ],
+    },
+    {
+      name: "ALL",
+      system: cassandraAt("ALL", { clockError }),
+      expect: [
+        holds(allServed),
+        slower("writeLatencyP50", 1.05, "QUORUM", "the third of three answers"),
+      ],
+    },
+    {
+      system: dynamodb(),
+      expect: [holds(allServed), holds(noStaleReads)],
+    },
+    {
+      name: "ONE, hot key",
+      system: cassandraAt("ONE", { clockError }),
+      ...hotKey,
+      expect: [
+        holds(allServed),
+        breaks(noStaleReads, "the one replica that answers need not have the write yet"),
+      ],
+    },
+    {
+      name: "QUORUM, hot key",
+      system: cassandraAt("QUORUM", { clockError }),
+      ...hotKey,
+      expect: [holds(allServed), neverStale],
+    },
+  ],
+});

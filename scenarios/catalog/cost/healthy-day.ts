@@ -1,0 +1,56 @@
+import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
+import { allServed } from "../../../properties/histories/all-served.ts";
+import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { holds, reached, scenario } from "../../engine/scenario.ts";
+import { dynamodb } from "../../systems/dynamodb.ts";
+
+/** The measure of everything else: nothing goes wrong, so nothing may be refused. */
+export default scenario({
+  name: "healthy-day",
+  topic: "cost",
+  question: "Nothing goes wrong: how long do reads and writes take, and is everything answered?",
+  answer: ({ figure }) => [
+    `A read takes ${figure("strongReadLatencyP50")} and a write ${figure("writeLatencyP50")} in the median, and everything is answered.`,
+    "A write waits for the leader and one of two followers, a strong read for the leader alone.",
+  ],
+  source: "DynamoDB's paper (ATC '22), §3 (write path), §6.1 (two of three)",
+  claims: [],
+
+  topology: {
+    zones: [
+      { name: "a", machines: 1, clients: 10 },
+      { name: "b", machines: 1, clients: 10 },
+      { name: "c", machines: 1, clients: 10 },
+    ],
+    ...region,
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 500 }),
+    writes: 0.5,
+    reads: { strong: 0.5 },
+    keys: zipf({ keys: 1_000, exponent: 0.99 }),
+  }),
+  faults: [],
+  duration: seconds(20),
+  seeds: { first: 1, count: 200 },
+
+  cases: [
+    {
+      system: dynamodb(),
+      expect: [
+        holds(allServed),
+        holds(linearizable),
+        // 250 writes/s: a gap of 100 ms has a chance of e^-25 at each of them.
+        holds(outageAtMost(ms(100))),
+        holds(replicasConverge),
+        reached("write-acknowledged", 4_000),
+      ],
+    },
+  ],
+});

@@ -1,0 +1,56 @@
+import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { holds, reached, scenario } from "../../engine/scenario.ts";
+import { fleet } from "../../systems/dynamodb.ts";
+
+/**
+ * A table for other people's loads: `--workload FILE` replays a request log against it, whose keys
+ * become partition keys; without one it has a made-up load of the same kind.
+ */
+export default scenario({
+  name: "request-log-replay",
+  topic: "any",
+  question:
+    "A log of requests is replayed against a table: who is served, how fast, and at what price?",
+  answer: ({ figure }) => [
+    `Of all requests ${figure("requestsServed")} are served, a write takes ${figure("writeLatencyP50")} in the median, and a million requests cost ${figure("onDemandCostPerMillion")} on demand.`,
+    "The log asks for less than the table may do.",
+  ],
+  source: "Yang et al., OSDI 2020 (request logs); DynamoDB's paper (ATC '22), §3, §4.2",
+  claims: [],
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 4 })),
+    ...region,
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 200 }),
+    mix: { get: 0.8, put: 0.15, update: 0.03, delete: 0.02 },
+    reads: { strong: 0.5 },
+    keys: zipf({ keys: 2_000, exponent: 0.99 }),
+    valueBytes: 2_000,
+    table: "recorded",
+  }),
+  faults: [],
+  duration: seconds(10),
+  settle: seconds(2),
+  seeds: { first: 1, count: 20 },
+
+  cases: [
+    {
+      system: fleet({
+        tables: [{ name: "recorded", capacity: { mode: "on-demand" } }],
+      }),
+      expect: [
+        holds(acknowledgedWritesSurvive),
+        holds(replicasConverge),
+        reached("write-acknowledged", 20),
+      ],
+    },
+  ],
+});

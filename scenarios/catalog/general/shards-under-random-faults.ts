@@ -1,0 +1,65 @@
+import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { mongodbMembersConverge } from "../../../properties/mongodb/finals/mongodb-members-converge.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/parts/region.ts";
+import { holds, reached, scenario } from "../../engine/scenario.ts";
+import { mongodb } from "../../systems/mongodb.ts";
+
+/**
+ * Faults drawn from the seed, while a collection grows and the balancer moves documents from shard to shard all the
+ * time, one by one.
+ */
+export default scenario({
+  name: "shards-under-random-faults",
+  topic: "any",
+  question: "Machines and networks fail while MongoDB moves documents between shards: is one lost?",
+  answer: ({ figure }) => [
+    `No: all ${figure("acknowledged")} acknowledged writes are there.`,
+    "A shard gives up documents only when a majority of the new one's members has them.",
+  ],
+  source: "MongoDB's manual, range migration procedure; swarm testing (Groce et al. 2012)",
+  claims: [],
+  figures: { "–": ["acknowledged", "lost", "elections"] },
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 3 })),
+    ...region,
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 100 }),
+    mix: { get: 0.4, put: 0.4, conditionalPut: 0.1, update: 0.1 },
+    keys: zipf({ keys: 4_000, exponent: 0.7 }),
+    valueBytes: 100,
+  }),
+  faults: [],
+  swarm: { intensity: 6 },
+  duration: seconds(15),
+  settle: seconds(8),
+  seeds: { first: 1, count: 100 },
+
+  cases: [
+    {
+      system: mongodb({
+        shards: 3,
+        filledShards: 1,
+        rangeSize: 250,
+        documentsAtOnce: 1,
+        balancerEvery: ms(200),
+        orphansStay: seconds(1),
+        electionTimeout: seconds(1),
+        heartbeatEvery: ms(200),
+        heartbeatTimeout: seconds(1),
+      }),
+      expect: [
+        holds(linearizable),
+        holds(acknowledgedWritesSurvive),
+        holds(mongodbMembersConverge),
+        reached("range-moved"),
+      ],
+    },
+  ],
+});

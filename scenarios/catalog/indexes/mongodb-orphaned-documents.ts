@@ -1,0 +1,76 @@
+import { within } from "../../../properties/figures/figures.ts";
+import { allServed } from "../../../properties/histories/all-served.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/parts/region.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
+import { mongodb } from "../../systems/mongodb.ts";
+
+const source =
+  "MongoDB's manual, read concern available, and orphaned documents; SERVER-3645, SERVER-8948";
+
+/** A small collection, and small ranges to go with it; what has moved stays longer than this run takes. */
+const growing = {
+  shards: 3,
+  filledShards: 1,
+  rangeSize: 2_000,
+  balancerEvery: ms(500),
+  readPreference: "secondary",
+} as const;
+
+const once = within("countedTwice", { atMost: 0 }, "A query finds each document once.", source);
+
+export default scenario({
+  name: "mongodb-orphaned-documents",
+  topic: "indexes",
+  question:
+    "MongoDB moves documents to new shards while clients count them: do the counts stay right?",
+  answer: ({ counted }) => [
+    `They do with read concern local; with available, ${counted("countedTwice", "document", "read concern available")} are counted twice.`,
+    "What has moved is still at its old shard for a while, and is counted there, too.",
+  ],
+  source,
+  claims: [],
+  figures: { "–": ["countedTwice", "shardsAskedEach", "queryLatencyP50"] },
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 3, clients: 2 })),
+    ...region,
+  },
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 120 }),
+    mix: { put: 0.7, query: 0.3 },
+    keys: uniformKeys({ keys: 300 }),
+    valueBytes: 100,
+    table: "orders",
+    attributes: [
+      { name: "state", values: prefixed({ prefix: "state-", keys: uniformKeys({ keys: 3 }) }) },
+    ],
+    queries: { wants: { kind: "all" }, index: { name: "state", by: "state" } },
+  }),
+  faults: [],
+  duration: seconds(6),
+  seeds: { first: 1, count: 100 },
+
+  cases: [
+    {
+      name: "read concern local",
+      system: mongodb(growing),
+      expect: [holds(allServed), holds(once), reached("range-moved", 2)],
+    },
+    {
+      name: "read concern available",
+      system: mongodb({ ...growing, eventualReads: "available" }),
+      expect: [
+        holds(allServed),
+        breaks(
+          once,
+          "documents that have moved are still at their old shard, and are counted there, too",
+        ),
+        reached("range-moved", 2),
+      ],
+    },
+  ],
+});

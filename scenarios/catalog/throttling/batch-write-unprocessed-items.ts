@@ -1,0 +1,71 @@
+import { within } from "../../../properties/figures/figures.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { sequential } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import { breaks, holds, scenario } from "../../engine/scenario.ts";
+import { fleet } from "../../systems/dynamodb.ts";
+
+const source = "API reference, BatchWriteItem; developer guide, error handling, batch operations";
+
+const allWritten = within(
+  "writesServed",
+  { atLeast: 1 },
+  "Every item of every batch is written in the end.",
+  source,
+);
+
+/** Units a second; an item of 1,000 bytes takes one. */
+const bought = 100;
+
+const table = fleet({
+  tables: [{ name: "orders", capacity: { mode: "provisioned", read: bought, write: bought } }],
+});
+
+export default scenario({
+  name: "batch-write-unprocessed-items",
+  topic: "throttling",
+  question: "BatchWriteItem succeeds: are all of its items written?",
+  answer: ({ figure }) => [
+    `Only if the application asks for the rest again: otherwise ${figure("writesServed", "it takes a success for all of it")} of them are.`,
+    "What exceeds the table's capacity comes back unprocessed, in an answer that is a success.",
+  ],
+  source,
+  claims: [],
+  figures: { "–": ["batchesInPart", "unprocessedItems", "writesServed"] },
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 1 })),
+    ...region,
+  },
+  // 150 items a second, in batches of 25.
+  workload: openLoop({
+    arrivals: poisson({ perSecond: (1.5 * bought) / 25 }),
+    batch: 25,
+    writes: 1,
+    keys: sequential({ keys: 10_000 }),
+    valueBytes: 900,
+    table: "orders",
+  }),
+  faults: [],
+  duration: seconds(10),
+  settle: seconds(60),
+  seeds: { first: 1, count: 20 },
+
+  cases: [
+    {
+      name: "the application asks for the rest again",
+      system: table,
+      client: { batchAttempts: 20, attempts: 10 },
+      expect: [holds(allWritten), holds(acknowledgedWritesSurvive)],
+    },
+    {
+      name: "it takes a success for all of it",
+      system: table,
+      client: { batchAttempts: 1, attempts: 10 },
+      expect: [breaks(allWritten, "nobody asks again for what was left unprocessed")],
+    },
+  ],
+});

@@ -1,0 +1,75 @@
+import { within } from "../../../properties/figures/figures.ts";
+import { sumsAreConstant } from "../../../properties/histories/sums-are-constant.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { closedLoop } from "../../../sim/client/workload/workload.ts";
+import { constant } from "../../../sim/kernel/random/distribution.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/parts/region.ts";
+import type { Options } from "../../../sim/systems/relational/system.ts";
+import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
+import { relational } from "../../systems/relational.ts";
+
+const source = "MySQL manual, InnoDB error handling, innodb_rollback_on_timeout";
+
+/** Waits for locks end after 100 ms in place of 50 s, so that a short run has many of them. */
+const system = (changes: Options) => relational({ lockTimeout: ms(100), ...changes });
+
+/** Its application writes down that a statement has failed, and goes on. */
+export default scenario({
+  name: "mysql-lock-wait-timeout",
+  topic: "transactions",
+  question:
+    "The second write of a transfer waits too long for a lock, and the application commits: where is the money?",
+  answer: ({ counted }) => [
+    `In MySQL some of it is gone: ${counted("lockTimeouts", "statement", "MySQL")} time out, and the rest of their transactions is committed; PostgreSQL keeps it.`,
+    "By default MySQL undoes the statement that waited, and not its transaction.",
+  ],
+  source,
+  claims: [],
+  figures: { "–": ["transactionsPerSecond", "lockTimeouts", "lockWaits", "deadlocks"] },
+
+  topology: {
+    zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 3 })),
+    ...region,
+  },
+  workload: closedLoop({
+    mix: { transaction: 1 },
+    keys: uniformKeys({ keys: 1 }),
+    transactions: {
+      items: 2,
+      writes: { accounts: 12, opening: 100, amount: 1 },
+      isolation: "serializable",
+      think: [ms(0), ms(60)],
+      goesOnAfter: ["lock-timeout"],
+    },
+    think: constant(ms(20)),
+  }),
+  faults: [],
+  duration: seconds(6),
+  settle: seconds(3),
+  seeds: { first: 1, count: 50 },
+
+  cases: [
+    {
+      name: "MySQL",
+      system: system({ engine: "mysql" }),
+      expect: [
+        breaks(sumsAreConstant, "only the statement that waited is undone"),
+        reached("lock-time-out", 5),
+      ],
+    },
+    {
+      name: "MySQL, innodb_rollback_on_timeout",
+      system: system({ engine: "mysql", rollbackOnTimeout: true }),
+      expect: [holds(sumsAreConstant), reached("lock-time-out", 5)],
+    },
+    {
+      name: "PostgreSQL",
+      system: system({}),
+      expect: [
+        holds(sumsAreConstant),
+        holds(within("lockWaits", { atLeast: 5 }, "It waits for locks as well.", source)),
+      ],
+    },
+  ],
+});

@@ -1,0 +1,62 @@
+/**
+ * Every system's catalogue has every bug that its protocol has on a switch, and names the check that
+ * the switch names. All bugs but DynamoDB's are caught here; those have tables and tests of their own.
+ */
+
+import { existsSync, readdirSync } from "node:fs";
+import test from "ava";
+import { type BugCatalogue, reproductionOf } from "./injected-bug.ts";
+import { runReproduction } from "./run-reproduction.ts";
+import { searches, seedBySeed } from "./search.ts";
+
+type Switches = Readonly<Record<string, { readonly mistake: string; readonly caughtBy: string }>>;
+
+const protocols = new URL("../../../sim/systems/", import.meta.url);
+const catalogues = new URL("../../systems/", import.meta.url);
+const systems = readdirSync(protocols).filter((name) =>
+  existsSync(new URL(`${name}/bugs.ts`, protocols)),
+);
+
+const catalogueOf = async (system: string): Promise<BugCatalogue> =>
+  (await import(new URL(`${system}/bugs.ts`, catalogues).href)).default;
+
+for (const system of systems) {
+  test(`the catalogue of ${system} has a bug for every switch`, async (t) => {
+    const { bugs } = await import(new URL(`${system}/bugs.ts`, protocols).href);
+    const catalogue = await catalogueOf(system);
+    const listed = catalogue.map(({ name, statement, caughtBy }) => [
+      name,
+      { mistake: statement, caughtBy: caughtBy.name },
+    ]);
+    t.is(listed.length, Object.keys(bugs).length);
+    t.deepEqual(Object.fromEntries(listed), { ...(bugs as Switches) });
+  });
+
+  if (system === "dynamodb") continue;
+
+  const tag = ["cassandra", "mongodb", "relational"].includes(system) ? " [long]" : "";
+  test(`every bug of ${system} is caught within 20 seeds, and nothing breaks without it${tag}`, async (t) => {
+    const [canary, ...others] = await catalogueOf(system);
+    for (const bug of [canary, ...others]) {
+      const caughtBy = bug.caughtBy.name;
+      const most = bug === canary ? 1 : 20;
+      const run = () => seedBySeed(reproductionOf(bug, true), caughtBy);
+      const { found } = searches(run, { count: 1, most });
+      t.true(found?.caught, `${bug.name} is not caught by ${caughtBy}`);
+      const sound = runReproduction(reproductionOf(bug, false), caughtBy, found?.seed ?? 1);
+      t.deepEqual(sound.broken, [], bug.name);
+    }
+  });
+}
+
+test("searches from several places give medians; one that finds nothing ends them", async (t) => {
+  const [canary] = await catalogueOf("single-copy");
+  const caughtBy = canary.caughtBy.name;
+  const effort = { count: 3, most: 2 };
+  const found = searches(() => seedBySeed(reproductionOf(canary, true), caughtBy), effort);
+  t.is(found.seeds, 1);
+  t.is(found.found?.seed, 1);
+  t.deepEqual(found.broken, [caughtBy]);
+  const nothing = searches(() => seedBySeed(reproductionOf(canary, false), caughtBy), effort);
+  t.deepEqual(nothing, { seeds: undefined, events: undefined, found: undefined, broken: [] });
+});

@@ -1,0 +1,68 @@
+/** Turns a generator of short runs into a scenario that `sweep`, `run` and `shrink` accept. */
+
+import { oneIn, wholeFrom } from "../../../properties/generators/draw.ts";
+import { systemTiming } from "../../../properties/system-checks.ts";
+import { type RandomStream, streamsOf } from "../../../sim/kernel/random/random.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import { modifyCase } from "../overrides/modified-case.ts";
+import { prepare } from "../runner/prepare.ts";
+import type { Case, Scenario } from "../scenario.ts";
+import { fuzzPrefix } from "./prefix.ts";
+
+/** One generated run. Random faults are added to `faults`, and the system's guarantees to `expect`. */
+export interface FuzzRun
+  extends Pick<Scenario, "topology" | "workload" | "tenants" | "client" | "duration">,
+    Partial<Pick<Scenario, "faults" | "settle" | "finalReads">>,
+    Pick<Case, "system">,
+    Partial<Pick<Case, "expect">> {
+  /** Overrides for the random faults. */
+  readonly swarm?: Partial<NonNullable<Scenario["swarm"]>>;
+}
+
+/** Draws a run from the stream alone, so it cannot depend on which bug is injected. */
+export type FuzzGenerator = (random: RandomStream) => FuzzRun;
+
+/** How many runs a seed may draw to find one that accepts the user's settings. */
+const maxDraws = 50;
+
+export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario {
+  const generate: NonNullable<Scenario["generate"]> = (seed, { bug: _, ...changes }) => {
+    const random = streamsOf(seed)("fuzz");
+    for (let draws = 1; ; draws += 1) {
+      const drawn = toScenario(target, generator(random), random);
+      try {
+        if (Object.keys(changes).length === 0) return drawn;
+        const { system } = prepare(drawn, { seed, changes })[0]!.assembled;
+        return {
+          ...drawn,
+          settle: Math.max(drawn.settle!, systemTiming(system).recovery) as Duration,
+        };
+      } catch (error) {
+        if (!(error instanceof RangeError) || draws === maxDraws) throw error;
+      }
+    }
+  };
+  return { ...generate(1, {}), generate };
+}
+
+function toScenario(
+  target: string,
+  { system, expect = [], swarm, ...run }: FuzzRun,
+  random: RandomStream,
+): Scenario {
+  const { recovery } = systemTiming(system);
+  return {
+    name: `${fuzzPrefix}${target}`,
+    question: `Does ${system.name} keep its guarantees under a random configuration, workload and faults?`,
+    source: "swarm testing (Groce et al., ISSTA 2012)",
+    claims: [],
+    seeds: { first: 1, count: 100 },
+    faults: [],
+    settle: recovery,
+    finalReads: recovery,
+    swarm: { intensity: 1, dense: true, ...swarm },
+    ...(oneIn(random, 5) && { priorities: wholeFrom(random, 2, 4) }),
+    ...run,
+    cases: [modifyCase({ system, expect }, "faults")],
+  };
+}

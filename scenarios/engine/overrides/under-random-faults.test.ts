@@ -1,0 +1,31 @@
+import test from "ava";
+import leaderCrash from "../../catalog/failover/leader-crash.ts";
+import { dynamodb } from "../../systems/dynamodb.ts";
+import { prepare } from "../runner/prepare.ts";
+import { underRandomFaults } from "./under-random-faults.ts";
+
+const faultsOf = (intensity: number, seed: number): number =>
+  prepare(underRandomFaults(leaderCrash, intensity), { seed, changes: {} })[0]!.assembled.faults
+    .length;
+
+test("random faults come on top of a scenario's own faults, and are the seed's", (t) => {
+  const own = prepare(leaderCrash, { seed: 1, changes: {} })[0]!.assembled.faults.length;
+  const found = [1, 2, 3, 4].map((seed) => faultsOf(3, seed));
+  t.true(found.every((count) => count >= own));
+  t.true(new Set(found).size > 1);
+});
+
+test("random faults drop numeric expectations and control runs, but not a bug that is expected to pass", (t) => {
+  const [sound] = leaderCrash.cases;
+  const wrong = { ...sound!, name: "wrong", system: dynamodb({ bugs: ["no-lease-wait"] }) };
+  const control = { ...wrong, name: "control", breaksInvariants: { "lease-exclusion": "a bug" } };
+  const { cases } = underRandomFaults({ ...leaderCrash, cases: [sound!, wrong, control] }, 1);
+  t.deepEqual(
+    cases.map(({ name }) => name),
+    [undefined, "wrong"],
+  );
+  t.deepEqual(
+    cases[0]!.expect.map(({ property }) => property.name),
+    ["acknowledged-writes-survive", "linearizable", "replicas-converge"],
+  );
+});

@@ -1,0 +1,33 @@
+import test from "ava";
+import { judgedInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
+import oneLeader from "../../catalog/consistency/one-leader-orders-all-writes.ts";
+import dyingCoordinators from "../../catalog/transactions/transactions-with-dying-coordinators.ts";
+import { runScenario } from "../run.ts";
+import type { Scenario } from "../scenario.ts";
+
+const record = (scenario: Scenario) =>
+  runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
+
+test("both judges of linearizability look at every operation, and agree", (t) => {
+  const { result, cases } = record({ ...oneLeader, cases: oneLeader.cases.slice(0, 1) });
+  const rows = new Map(result.cases[0]!.properties.map((row) => [row.name, row]));
+  const [searched, logged] = [rows.get("linearizable"), rows.get("linearizable-in-the-log")];
+  t.is(logged?.verdict, "holds");
+  t.is(logged?.checked, searched?.checked);
+  t.false(rows.has("judges-agree"));
+  const doubts = cases[0]!.operations.filter(
+    ({ kind, outcome }) => kind !== "get" && outcome === "info",
+  );
+  t.true(
+    doubts.some(({ position }) => position !== undefined),
+    "one happened after all",
+  );
+});
+
+test("what transactions wrote is found in the log, whoever finished them [long]", (t) => {
+  const [first] = dyingCoordinators.cases;
+  const { cases } = record({ ...dyingCoordinators, cases: [first!] });
+  const { finding, isComplete } = judgedInTheLog(cases[0]!);
+  t.is(finding.verdict, "holds", finding.reason);
+  t.true(isComplete);
+});

@@ -1,0 +1,44 @@
+/** What does not fit in memory is judged and counted as if it did. */
+
+import test from "ava";
+import { recorded } from "../../../sim/client/workload/workload.ts";
+import { scratchInMemory } from "../../../sim/kernel/scratch.test-helper.ts";
+import type { Scratch } from "../../../sim/kernel/scratch.ts";
+import leaderCrash from "../../catalog/failover/leader-crash.ts";
+import aRecordedDay from "../../catalog/general/request-log-replay.ts";
+import { readRequestLog } from "../../inputs/request-log/read-log.ts";
+import { runScenario } from "../run.ts";
+import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
+
+const given = { seed: 7, changes: {}, mode: "fast", record: false } as const;
+
+for (const [name, lines] of Object.entries({ twitterLog, csvLog, jsonLog })) {
+  test(`a log outside memory gives the same result: ${name}`, (t) => {
+    const resultWith = (scratch?: Scratch) => {
+      const options = scratch === undefined ? {} : { scratch };
+      const log = readRequestLog(lines(), options);
+      const workload = recorded({ log, reads: { strong: 0.5 } });
+      return runScenario(aRecordedDay, { ...given, ...options, workload }).recording.result;
+    };
+    const scratch = scratchInMemory(50);
+    t.deepEqual(resultWith(scratch), resultWith());
+    t.true(scratch.taken > 0);
+  });
+}
+
+test("a long log is put into the order of time, without what is far from all others", (t) => {
+  const [header = "", ...lines] = csvLog();
+  const mixed = [header, ...lines.slice(300), ...lines.slice(0, 300), "a,GetItem,99999999999,1"];
+  const read = (options: object) => {
+    const { scratch: _, ...log } = readRequestLog(mixed, options);
+    return Object.entries(log).map(([name, of]) => [name, Array.isArray(of) ? [...of] : of]);
+  };
+  t.deepEqual(read({ scratch: scratchInMemory(70) }), read({}));
+});
+
+test("so does a run with a crash, retries and requests that nobody answered", (t) => {
+  const scratch = scratchInMemory(20);
+  const long = runScenario(leaderCrash, { ...given, scratch }).recording.result;
+  t.deepEqual(long, runScenario(leaderCrash, given).recording.result);
+  t.true(scratch.taken > 0);
+});

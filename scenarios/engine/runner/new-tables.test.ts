@@ -1,0 +1,64 @@
+import test from "ava";
+import type { CaseResult } from "../../../properties/result.ts";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import { fleet } from "../../../sim/systems/dynamodb/fleet.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import type { Capacity, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
+import { scenario } from "../scenario.ts";
+import { simulate } from "../testing/simulate.ts";
+
+const capacity: Capacity = { mode: "on-demand" };
+
+/** What becomes of 2,800 writes a second, more than two partitions take; of fewer, where that is said. */
+function resultOf(table: Partial<TableSpec>, perSecond = 2_800): CaseResult {
+  const { cases } = simulate(
+    scenario({
+      name: "new-table",
+      question: "Does a new table serve what it has?",
+      source: "developer guide, partitions and data distribution",
+      claims: [],
+      topology: {
+        zones: ["a", "b", "c"].map((name) => ({ name, machines: 2, clients: 4 })),
+        ...region,
+      },
+      workload: openLoop({
+        arrivals: poisson({ perSecond }),
+        writes: 1,
+        keys: uniformKeys({ keys: 2 ** 30 }),
+        table: "orders",
+        retries: false,
+      }),
+      faults: [],
+      duration: seconds(1.5),
+      settle: seconds(1),
+      seeds: { first: 1, count: 1 },
+      cases: [{ system: fleet({ tables: [{ name: "orders", capacity, ...table }] }), expect: [] }],
+    }),
+  );
+  return cases[0]!;
+}
+
+const servedOf = (capacity: Capacity): number | undefined =>
+  resultOf({ capacity }).measures.requestsServed?.value;
+
+test("a new table on demand serves 2,800 writes a second", (t) => {
+  t.is(servedOf({ mode: "on-demand" }), 1);
+});
+
+test("a table bought with 3,000 write units serves them", (t) => {
+  t.is(servedOf({ mode: "provisioned", read: 3_000, write: 3_000 }), 1);
+});
+
+test("a table that DynamoDB would refuse to create runs, and its result says so", (t) => {
+  const own: Capacity = { mode: "provisioned", read: 10, write: 10 };
+  const { warnings, measures } = resultOf(
+    { indexes: [{ name: "i", key: "k", capacity: own }] },
+    20,
+  );
+  t.regex(warnings?.join() ?? "", /^DynamoDB would refuse to create index i of orders: /);
+  t.is(measures.requestsServed?.value, 1);
+  t.is(resultOf({}, 20).warnings, undefined);
+});

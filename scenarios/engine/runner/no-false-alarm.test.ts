@@ -1,0 +1,73 @@
+/** Runs that show little, or what is seldom seen: nothing of them is to be called broken. */
+
+import test from "ava";
+import { recorded } from "../../../sim/client/workload/workload.ts";
+import pathOfARequest from "../../catalog/cost/path-of-a-request.ts";
+import leaderCrash from "../../catalog/failover/leader-crash.ts";
+import anyWeather from "../../catalog/general/random-faults.ts";
+import aRecordedDay from "../../catalog/general/request-log-replay.ts";
+import savedCapacity from "../../catalog/throttling/burst-capacity.ts";
+import { readRequestLog } from "../../inputs/request-log/read-log.ts";
+import { runScenario } from "../run.ts";
+import type { Scenario } from "../scenario.ts";
+
+const plain = { seed: 1, changes: {}, mode: "fast", record: false } as const;
+
+const readsAlone = (count: number): string[] => [
+  "time,operation,key",
+  ...Array.from({ length: count }, (_, index) => `${index * 5},GetItem,customer-${index % 7}`),
+];
+
+for (const count of [1, 300]) {
+  test(`a log of ${count} reads alone breaks nothing: replicas that nobody wrote to agree`, (t) => {
+    const workload = recorded({ log: readRequestLog(readsAlone(count)) });
+    const { result } = runScenario(aRecordedDay, { ...plain, workload }).recording;
+    t.is(result.verdict, "unknown", result.sentence);
+    t.is(result.cases[0]!.measures.requestsServed?.value, 1);
+  });
+}
+
+const stoppedAfter = (scenario: Scenario, seed: number, maxEvents: number) =>
+  runScenario(scenario, { ...plain, seed, maxEvents }).recording.result;
+
+test("a run that was stopped is unknown, wherever that was, and has no outage after its end", (t) => {
+  for (const [seed, maxEvents] of [
+    [7, 300],
+    [1, 3_000],
+    [2, 12_000],
+  ] as const) {
+    const { verdict, sentence, cases } = stoppedAfter(leaderCrash, seed, maxEvents);
+    t.is(verdict, "unknown", sentence);
+    const [only] = cases;
+    t.true(only!.properties.every((row) => row.verdict !== "broken"));
+    t.true(only!.measures.longestOutage!.value <= only!.virtualTime / 1_000);
+    const promised = only!.properties.filter(({ kind }) => kind !== "invariant");
+    t.true(promised.every((row) => row.verdict === "unknown" || row.kind === "sometimes"));
+  }
+});
+
+test("who finds nothing where an item was deleted has missed nothing", (t) => {
+  const { measures } = runScenario(aRecordedDay, plain).recording.result.cases[0]!;
+  t.true(measures.eventualReadOk!.value > 100);
+  t.is(measures.staleShare?.value, 0);
+});
+
+test("a log that is cut short after every few writes has still shown where each of them was [long]", (t) => {
+  const changes = { checkpointEvery: "50", retainedRecords: "5" };
+  for (const seed of [4, 9, 10, 51]) {
+    const { result } = runScenario(anyWeather, { ...plain, seed, changes }).recording;
+    t.is(result.verdict, "holds", result.sentence);
+  }
+});
+
+for (const [scenario, name, seed] of [
+  [pathOfARequest, "routers know the way", 36],
+  [savedCapacity, "60 s are kept", 6],
+] as const) {
+  test(`${scenario.name}, ${name}: seed ${seed} is at an edge of what is expected, and holds`, (t) => {
+    const cases = scenario.cases.filter((each) => each.name === name);
+    t.is(cases.length, 1);
+    const { result } = runScenario({ ...scenario, cases }, { ...plain, seed }).recording;
+    t.is(result.verdict, "holds", result.sentence);
+  });
+}

@@ -1,0 +1,36 @@
+import type { Completed, Invoked } from "../../../sim/client/facts.ts";
+import { itemKeyOf } from "../../../sim/client/item-key.ts";
+import type { RequestId } from "../../../sim/client/operation.ts";
+import type { Observer } from "../../../sim/kernel/observer.ts";
+import type { Address } from "../../../sim/kernel/role.ts";
+import type { Stored } from "../../../sim/kernel/system.ts";
+import { at, us } from "../../../sim/kernel/time.ts";
+
+/** What was stored before the run stands in its history, too, or nobody could judge who reads it. */
+export function noteStored(stored: readonly Stored[], { onNote }: Observer): void {
+  const begin = at(us(0));
+  stored.forEach(({ key, sort, table, value, bytes }, index) => {
+    // No client counts below zero, and a leader's own records are -1.
+    const request = (-2 - index) as RequestId;
+    const item = itemKeyOf({ key, sort, table });
+    const invoked: Invoked = {
+      kind: "invoked",
+      request: { kind: "put", request, ...item, value, condition: undefined, bytes },
+      client: -1,
+      attempt: 0,
+      retryOf: undefined,
+      phase: "service",
+    };
+    const completed: Completed = {
+      kind: "completed",
+      request,
+      outcome: "ok",
+      result: undefined,
+      version: 1,
+      units: 0,
+      error: undefined,
+    };
+    onNote?.("before-the-run" as Address, invoked, begin);
+    onNote?.("before-the-run" as Address, completed, begin);
+  });
+}

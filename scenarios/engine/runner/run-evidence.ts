@@ -1,0 +1,32 @@
+import { effectiveFaults } from "../../../properties/generators/fault-atlas.ts";
+import type { SkippedCheck } from "../../../properties/guarantee.ts";
+import { finalReads } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import type { RunEvidence } from "../../../properties/result.ts";
+import type { History } from "../../../sim/client/history.ts";
+import type { Assembled } from "./assemble.ts";
+
+/** @param now the time at which the run ended, which is during the workload if it was stopped */
+export function collectEvidence(
+  { schedule, phases, deployment }: Assembled,
+  history: History,
+  now: number,
+  skipped: readonly SkippedCheck[],
+): RunEvidence {
+  const readBack = finalReads(history);
+  let [requestsServed, writesAttempted, writesAcknowledged, writesReadBack] = [0, 0, 0, 0];
+  for (const operation of history.operations) {
+    if (operation.phase !== "load") continue;
+    const isServed = operation.outcome === "ok";
+    if (isServed) requestsServed += 1;
+    for (const { kind, key } of operation.parts ?? [operation]) {
+      if (kind !== "put" && kind !== "update" && kind !== "delete") continue;
+      writesAttempted += 1;
+      if (!isServed) continue;
+      writesAcknowledged += 1;
+      if (readBack.has(key)) writesReadBack += 1;
+    }
+  }
+  const started = schedule.filter(({ from }) => from < Math.min(now, phases.loadEnds));
+  const faults = effectiveFaults(started, deployment.machines).length;
+  return { faults, requestsServed, writesAttempted, writesAcknowledged, writesReadBack, skipped };
+}

@@ -1,0 +1,118 @@
+/** Decides which checks a finished run gets: the scenario's expectations and the system's guarantees. */
+
+import type { Guarantee, RunConditions, SkippedCheck } from "../../../properties/guarantee.ts";
+import { checksOf, settingValues, systemTiming } from "../../../properties/system-checks.ts";
+import { endOf } from "../../../sim/faults/schedule.ts";
+import { type Duration, lengthText } from "../../../sim/kernel/time.ts";
+import { isBrokenOnPurpose } from "../overrides/under-random-faults.ts";
+import { type Case, type Expectation, holds } from "../scenario.ts";
+import type { Assembled } from "./assemble.ts";
+
+export interface SelectedChecks {
+  /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
+  readonly expect: readonly Expectation[];
+  /** The guarantees that the scenario does not already name. */
+  readonly guarantees: readonly Expectation[];
+  readonly skipped: readonly SkippedCheck[];
+}
+
+/** Most history checkers hold the whole history in memory, which a long request log does not allow. */
+const maxOperations = 200_000;
+
+export function selectChecks(
+  chosen: Case,
+  assembled: Assembled,
+  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
+): SelectedChecks {
+  const run = describeRun(assembled, outcome);
+  const { recovery } = systemTiming(assembled.system);
+  const declared = checksOf(assembled.system).guarantees ?? [];
+  const skipped = [...(chosen.modified?.dropped ?? [])];
+  const keep = (name: string, reason: string | undefined): boolean => {
+    if (reason !== undefined) skipped.push({ name, reason });
+    return reason === undefined;
+  };
+
+  // A scenario may expect more than the system guarantees, but only under its own faults and workload.
+  const expect = chosen.expect.filter(
+    ({ property: { name } }) =>
+      chosen.modified === undefined ||
+      declared
+        .filter(({ property, covers }) => property.name === name || covers?.includes(name))
+        .every((each) =>
+          keep(
+            name,
+            explainExemption(each, run) ??
+              (chosen.modified?.faults && explainShortRecovery(each, run, recovery)),
+          ),
+        ),
+  );
+
+  const named = new Set(chosen.expect.map(({ property }) => property.name));
+  const guarantees = declared
+    .filter((each) => !named.has(each.property.name) && each.isRelevant?.(run) !== false)
+    .filter((each) =>
+      keep(
+        each.property.name,
+        explainControlRun(chosen) ??
+          explainLongHistory(each, run) ??
+          explainExemption(each, run) ??
+          explainShortRecovery(each, run, recovery),
+      ),
+    );
+  const checked = new Set(guarantees.map(({ property }) => property.name));
+  return {
+    expect,
+    guarantees: guarantees.map((each) => holds(each.withHints?.(run) ?? each.property)),
+    skipped: skipped.filter(({ name }) => !checked.has(name)),
+  };
+}
+
+const describeRun = (
+  { system, schedule, deployment, clientGroups, phases: { loadEnds, auditAt } }: Assembled,
+  outcome: Pick<RunConditions, "history" | "world" | "marks" | "lastMarked">,
+): RunConditions => ({
+  ...outcome,
+  settings: settingValues(system),
+  faults: schedule.filter(({ from }) => from < loadEnds),
+  machines: deployment.machines,
+  workloads: clientGroups.map(({ workload }) => workload),
+  loadEnds,
+  settle: (auditAt - loadEnds) as Duration,
+});
+
+/** In JavaScript, `condition && "reason"` gives false, which must not switch the check off. */
+function explainExemption(guarantee: Guarantee, run: RunConditions): string | undefined {
+  const reason: unknown = guarantee.exemption?.(run) || undefined;
+  if (reason === undefined || typeof reason === "string") return reason;
+  throw new RangeError(
+    `the exemption of ${guarantee.property.name} returned ${reason}: expected a reason as a string, or undefined`,
+  );
+}
+
+const explainControlRun = (chosen: Case): string | undefined =>
+  isBrokenOnPurpose(chosen) ? "this control run breaks the protocol on purpose" : undefined;
+
+const explainLongHistory = (
+  { property }: Guarantee,
+  { history }: RunConditions,
+): string | undefined =>
+  property.kind === "history" && history.operations.length > maxOperations
+    ? "the history has over 200,000 operations; add the check to the scenario to run it anyway"
+    : undefined;
+
+function explainShortRecovery(
+  { kind }: Guarantee,
+  { faults, loadEnds, settle }: RunConditions,
+  recovery: Duration,
+): string | undefined {
+  if (kind !== "convergence" && kind !== "recovery") return undefined;
+  // Replicas can converge only after the last write, but the system can recover during the workload.
+  const healedAt = faults.reduce(
+    (last, fault) => Math.max(last, endOf(fault)),
+    Number.NEGATIVE_INFINITY,
+  );
+  const available = settle + (kind === "recovery" ? Math.max(0, loadEnds - healedAt) : 0);
+  if (available >= recovery) return undefined;
+  return `the run ends before the system's recovery time of ${lengthText(recovery)} has passed`;
+}

@@ -1,0 +1,67 @@
+/** What a load asks for is there when it begins, whatever follows the table's log. */
+
+import test from "ava";
+import { consumersAgreeWithTables } from "../../../properties/dynamodb/finals/consumers-agree-with-tables.ts";
+import { consumersCaughtUp } from "../../../properties/dynamodb/finals/consumers-caught-up.ts";
+import { regionsConverge } from "../../../properties/dynamodb/finals/regions-converge.ts";
+import type { FinalProperty } from "../../../properties/property.ts";
+import { uniformKeys } from "../../../sim/client/workload/keys.ts";
+import myTable from "../../catalog/general/my-table.ts";
+import type { DescribedTable } from "../../inputs/tables/table.ts";
+import { underToldLoad } from "../overrides/workload-overrides.ts";
+import { holds } from "../scenario.ts";
+import { simulate } from "../testing/simulate.ts";
+
+interface Told {
+  readonly table: Partial<DescribedTable>;
+  /** Those who follow the log have all that was written since, and do not miss what was there. */
+  readonly judged?: readonly FinalProperty[];
+}
+
+const stream = "new-and-old-images";
+const regions = ["us", "eu"];
+
+const tables: Readonly<Record<string, Told>> = {
+  "no index": { table: {} },
+  "a stream": { table: { stream }, judged: [consumersAgreeWithTables, consumersCaughtUp] },
+  "two Regions": { table: { stream, regions }, judged: [consumersCaughtUp] },
+  "two Regions that are both written in": {
+    table: { stream, regions, everywhere: true },
+    judged: [consumersCaughtUp, regionsConverge],
+  },
+  "three strong Regions": { table: { regions: ["us", "eu", "ap"], strong: {} } },
+};
+
+for (const [what, { table, judged = [] }] of Object.entries(tables)) {
+  test(`reads of 20,000 bytes cost 2.5 units from the beginning with ${what}`, (t) => {
+    const load = { rate: [{ from: 100, to: 100 }], writes: 0.1, itemBytes: 20_000 };
+    const scenario = underToldLoad(myTable.about!(table), { ...load, length: 2e6 as never });
+    const [own] = scenario.cases;
+    const expect = [...own!.expect, ...judged.map((each) => holds(each))];
+    const { cases } = simulate({ ...scenario, cases: [{ ...own!, expect }] });
+    const { measures, properties } = cases[0]!;
+    const names = new Set(judged.map(({ name }) => name));
+    t.deepEqual(
+      properties
+        .filter(
+          ({ name, verdict }) => verdict === "broken" || (names.has(name) && verdict !== "holds"),
+        )
+        .map(({ name, reason }) => [name, reason]),
+      [],
+    );
+    const reads = measures.requests!.value - measures.acknowledged!.value;
+    t.is(measures.billedReadUnits!.value, 2.5 * reads);
+    t.true(measures.eventualReadLatencyP50!.value < 5);
+  });
+}
+
+test("who changes only what is as it was knows what was there", (t) => {
+  for (const table of [{}, { stream, regions, everywhere: true } as const]) {
+    const requests = { mix: { conditionalUpdate: 1 } };
+    const load = { rate: [{ from: 50, to: 50 }], keys: uniformKeys({ keys: 20 }), requests };
+    const scenario = underToldLoad(myTable.about!(table), { ...load, length: 2e6 as never });
+    const { measures } = simulate(scenario).cases[0]!;
+    t.true(measures.acknowledged!.value >= 20);
+    t.is(measures.overwrittenUpdates === undefined, !("everywhere" in table));
+  }
+});

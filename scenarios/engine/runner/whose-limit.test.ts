@@ -1,0 +1,111 @@
+/** Who refuses, by its published name, where a customer bought or allowed less than is asked of it. */
+
+import test from "ava";
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import { region } from "../../../sim/systems/dynamodb/hardware.ts";
+import type { Capacity } from "../../../sim/systems/dynamodb/tables.ts";
+import { fleet } from "../../systems/dynamodb.ts";
+import { scenario } from "../scenario.ts";
+import { simulate } from "../testing/simulate.ts";
+
+const customers = prefixed({ prefix: "customer-", keys: uniformKeys({ keys: 1_000 }) });
+
+/** Why attempts were throttled, of 300 puts or queries a second of a table with one index. */
+function reasons(asks: "put" | "query", capacity: Capacity, index: Capacity): readonly string[] {
+  const { measures } = simulate(
+    scenario({
+      name: "whose-limit",
+      question: "Who refuses?",
+      source: "developer guide, GSI throttling",
+      claims: [],
+      topology: {
+        zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
+        ...region,
+      },
+      workload: openLoop({
+        arrivals: poisson({ perSecond: 300 }),
+        mix: asks === "put" ? { put: 1 } : { put: 0.1, query: 0.9 },
+        keys: uniformKeys({ keys: 1_000 }),
+        valueBytes: 200,
+        table: "orders",
+        attributes: [{ name: "customer", values: customers }],
+        queries: { wants: { kind: "all" }, index: { name: "by-customer", by: "customer" } },
+        retries: false,
+      }),
+      faults: [],
+      duration: seconds(3),
+      seeds: { first: 1, count: 1 },
+      cases: [
+        {
+          system: fleet({
+            tables: [
+              {
+                name: "orders",
+                capacity,
+                partitions: 1,
+                indexes: [{ name: "by-customer", key: "customer", capacity: index, partitions: 1 }],
+              },
+            ],
+            burstSeconds: 0,
+            // So that it is full after two seconds.
+            indexBacklogLeast: 300,
+          }),
+          expect: [],
+        },
+      ],
+    }),
+  ).cases[0]!;
+  return Object.keys(measures).filter((name) => /^throttled(Table|Index)/.test(name));
+}
+
+const provisioned = (read: number, write: number): Capacity => ({
+  mode: "provisioned",
+  read,
+  write,
+});
+const onDemand: Capacity = { mode: "on-demand" };
+
+for (const [what, asks, capacity, index, reason] of [
+  [
+    "bought for an index's writes",
+    "put",
+    provisioned(1_000, 1_000),
+    provisioned(100, 100),
+    "IndexWriteProvisionedThroughputExceeded",
+  ],
+  [
+    "allowed an index's writes",
+    "put",
+    onDemand,
+    { ...onDemand, maxWrite: 100 },
+    "IndexWriteMaxOnDemandThroughputExceeded",
+  ],
+  [
+    "bought for an index's reads",
+    "query",
+    provisioned(1_000, 1_000),
+    provisioned(50, 1_000),
+    "IndexReadProvisionedThroughputExceeded",
+  ],
+  [
+    "allowed an index's reads",
+    "query",
+    onDemand,
+    { ...onDemand, maxRead: 50 },
+    "IndexReadMaxOnDemandThroughputExceeded",
+  ],
+  [
+    "allowed the table's writes",
+    "put",
+    { ...onDemand, maxWrite: 100 },
+    onDemand,
+    "TableWriteMaxOnDemandThroughputExceeded",
+  ],
+] as const) {
+  test(`more than was ${what} is refused by ${reason}`, (t) => {
+    t.deepEqual(reasons(asks, capacity, index), [`throttled${reason}`]);
+  });
+}

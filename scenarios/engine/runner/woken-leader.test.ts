@@ -1,0 +1,23 @@
+import test from "ava";
+import { leaderHasAllCommitted } from "../../../properties/dynamodb/invariants/leader-has-all-committed.ts";
+import { pause } from "../../../sim/faults/pause.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import aBurst from "../../catalog/throttling/burst-capacity.ts";
+import { runScenario } from "../run.ts";
+
+test("a leader that nobody had asked wakes after its successor, and is not taken to serve", (t) => {
+  const [first] = aBurst.cases;
+  const { recording } = runScenario(
+    {
+      ...aBurst,
+      cases: [{ ...first!, expect: [] }],
+      duration: seconds(4),
+      faults: [pause({ machine: "storage-a-1", from: ms(426), until: ms(2_584) })],
+    },
+    { seed: 1, mode: "fast", changes: {}, record: false },
+  );
+  const [{ measures, properties }] = recording.result.cases as [(typeof recording.result.cases)[0]];
+  t.is(measures.elections?.value, 1);
+  const found = properties.find(({ name }) => name === leaderHasAllCommitted.name);
+  t.is(found?.verdict, "holds", found?.reason);
+});

@@ -1,0 +1,22 @@
+/** What a simulation is built from, as a scenario's case has been assembled. */
+
+import type { SimulationOptions } from "../../../sim/kernel/simulation-options.ts";
+import type { Assembled } from "./assemble.ts";
+
+export const worldOf = ({
+  deployment,
+  network,
+  placements,
+  faults,
+  draws,
+}: Assembled): Pick<
+  SimulationOptions,
+  "machines" | "network" | "placements" | "faults" | "hostable" | "draws"
+> => ({
+  machines: deployment.machines,
+  network,
+  placements,
+  faults,
+  draws,
+  hostable: deployment.hostable ?? [],
+});

@@ -1,0 +1,56 @@
+import { client } from "../../../sim/client/client.ts";
+import type { ClientState } from "../../../sim/client/client-state.ts";
+import type { Draw } from "./draw.ts";
+import type { Script, ScriptOperation } from "./script.ts";
+import type { Breach, Trials } from "./trial.ts";
+
+/** Bounds memory. Later draws of a very long run get their default values. */
+const maxPins = 500_000;
+
+/**
+ * Runs a script on the original run's random streams, and pins every value and request ID that it uses.
+ * Returns undefined if the check does not fail.
+ */
+export function pinDraws(plain: Script, seed: number, trials: Trials): Breach | undefined {
+  const pinned: Draw[] = [];
+  const clients = new Set<ClientState>();
+  const faults = plain.faults.map((fault, index) => ({ ...fault, id: index + 1 }));
+  const breach = trials.breach(
+    { ...plain, faults, draws: { seed, pinned: [] } },
+    {
+      recorder: {
+        usesStreams: true,
+        onDraw(draw, isDefault) {
+          if (!isDefault && pinned.length < maxPins) pinned.push(draw);
+        },
+        onSend({ role, state }) {
+          if (role === client) clients.add(state as ClientState);
+        },
+      },
+    },
+  );
+  if (breach === undefined) return undefined;
+  const operations = addIds(plain.operations, clients);
+  const script = { ...plain, operations, faults, draws: { seed, pinned } };
+  // The result has to come from the script as it is stored, even if the budget is already spent.
+  return (
+    trials.breach(script, { ignoresBudget: true }) ?? trials.breach(plain, { ignoresBudget: true })
+  );
+}
+
+function addIds(
+  operations: readonly ScriptOperation[],
+  clients: ReadonlySet<ClientState>,
+): ScriptOperation[] {
+  const used = new Map<string, readonly number[]>();
+  for (const { setup, scriptedIds } of clients) {
+    for (const [entry, ids] of scriptedIds!.used) used.set(`${entry} ${setup.tenant ?? ""}`, ids);
+  }
+  const entries = new Map<string, number>();
+  return operations.map((operation) => {
+    const { tenant = "" } = operation;
+    const entry = entries.get(tenant) ?? 0;
+    entries.set(tenant, entry + 1);
+    return { ...operation, ids: used.get(`${entry} ${tenant}`) ?? [] };
+  });
+}

@@ -1,0 +1,70 @@
+/** Describes a shrunk run, for the command line and for errors of the library. */
+
+import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { describeFault } from "../../../sim/faults/describe-fault.ts";
+import { isInShare } from "../../../sim/faults/link.ts";
+import type { Draw } from "./draw.ts";
+import { operationText } from "./operation-text.ts";
+import type { Script, ScriptFault } from "./script.ts";
+import type { Size } from "./shrink.ts";
+
+/** A longer list of pinned draws explains nothing, so it is only counted. */
+const maxDrawsListed = 12;
+
+/** A headline, followed by one indented line for each request, fault and pinned draw. */
+export function describeScript(
+  script: Script,
+  before: Size,
+  isNecessary: (faultIndex: number) => boolean,
+): string[] {
+  const { operations, faults, length } = script;
+  const pinned = script.draws?.pinned ?? [];
+  const size = describeSize({ operations: operations.length, faults: faults.length, length });
+  const lines = [
+    ...operations.map(
+      (each) => `${operationText(each)}${each.ids?.length ? ` (r${each.ids[0]})` : ""}`,
+    ),
+    ...faults.map(
+      (fault, index) => `${describeFault(fault)}${isNecessary(index) ? " (necessary)" : ""}`,
+    ),
+    ...(pinned.length > maxDrawsListed
+      ? [`${countOf(pinned.length, "random draw")} pinned to the original run's values`]
+      : pinned.map((draw) => describeDraw(draw, faults))),
+  ];
+  return [`Shrunk to ${size} (from ${describeSize(before)}):`, ...lines.map((line) => `  ${line}`)];
+}
+
+const describeSize = ({ operations, faults, length }: Omit<Size, "clients">): string =>
+  `${countOf(operations, "request")} and ${countOf(faults, "fault")} in ${lengthText(length)}`;
+
+/** For example, "r649: packet-loss affects message store from node-a to node-b". */
+export function describeDraw(draw: Draw, faults: readonly ScriptFault[]): string {
+  const { request, window = 0, index } = draw;
+  const cause = request === undefined ? `near ${window / 1_000} ms` : `r${request}`;
+  return `${cause}: ${describeValue(draw, faults)}${index > 0 ? ` (occurrence ${index + 1})` : ""}`;
+}
+
+function describeValue({ kind, subject, value }: Draw, faults: readonly ScriptFault[]): string {
+  switch (kind) {
+    case "message":
+    case "disk":
+    case "timer":
+      return `${kind} ${subject} takes ${value / 1_000} ms`;
+    case "choice":
+      return `${subject} picks ${value}`;
+    case "crash":
+      return `${subject} keeps ${countOf(value, "unflushed write")} in the crash`;
+    case "fault":
+      return describeFaultDraw(subject, value, faults);
+  }
+}
+
+function describeFaultDraw(subject: string, value: number, faults: readonly ScriptFault[]): string {
+  const [, id, step, message] = /^fault (\d+) draw (\d+) for (.*)$/.exec(subject) ?? [];
+  const fault = faults.find((each) => each.id === Number(id));
+  if (fault === undefined) return `${subject} is ${value}`;
+  if (step === "1" && "share" in fault) {
+    return `${fault.kind} ${isInShare(fault.share, value) ? "affects" : "does not affect"} message ${message}`;
+  }
+  return `${fault.kind} adds ${value / 1_000} ms of jitter to message ${message}`;
+}

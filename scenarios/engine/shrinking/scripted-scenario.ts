@@ -1,0 +1,92 @@
+import type { RecordedLog } from "../../../sim/client/request-log/recorded-log.ts";
+import { writtenLog } from "../../../sim/client/request-log/written-log.ts";
+import type { ReservedIds } from "../../../sim/client/scripted-ids.ts";
+import type { RecordedWorkload, Workload } from "../../../sim/client/workload/workload.ts";
+import type { Case, Scenario, Tenant } from "../scenario.ts";
+import { clientName, peersOf, type Script, type ScriptOperation } from "./script.ts";
+import { producesResult } from "./single-check.ts";
+import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
+
+/**
+ * One case of a scenario with the requests, faults and random draws of a script. Of the case's
+ * expectations it keeps only the named one. Invariants and guarantees are checked as in any run.
+ */
+export function scriptedScenario(
+  scenario: Scenario,
+  chosen: Case,
+  script: Script,
+  property: string,
+  recorder?: DrawRecorder,
+): Scenario {
+  const { draws, faults } = script;
+  const {
+    workload,
+    tenants,
+    swarm: _swarm,
+    draws: _draws,
+    generate: _generate,
+    priorities: _priorities,
+    ...rest
+  } = scenario;
+  const { faults: _f, workload: ownLoad, tenants: ownTenants, duration: _d, ...kept } = chosen;
+  const load = ownLoad ?? workload;
+  const asking = ownTenants ?? tenants ?? [];
+  return {
+    ...rest,
+    topology: { ...scenario.topology, zones: script.zones },
+    ...(load === undefined ? {} : { workload: written(script, undefined, load) }),
+    tenants: asking
+      .filter(({ name }) => script.tenants.some((tenant) => tenant.name === name))
+      .map((tenant) => writtenTenant(script, tenant)),
+    faults: faults.map(({ id: _, ...fault }) => fault),
+    ...(draws && { draws: () => new StableDraws(draws, faults, recorder) }),
+    duration: script.length,
+    settle: script.settle,
+    cases: [
+      {
+        ...kept,
+        expect: chosen.expect.filter((each) => producesResult(each.property.name, property)),
+      },
+    ],
+  };
+}
+
+function writtenTenant(script: Script, { rates: _, from: __, ...tenant }: Tenant): Tenant {
+  const own = script.tenants.find(({ name }) => name === tenant.name);
+  return {
+    ...tenant,
+    zones: own?.zones ?? {},
+    workload: written(script, tenant.name, tenant.workload),
+  };
+}
+
+/** The part of the script that is one client group's, as a log of requests. */
+function written(script: Script, tenant: string | undefined, like: Workload): RecordedWorkload {
+  const peers = peersOf(script, tenant);
+  const own = script.operations.filter((operation) => operation.tenant === tenant);
+  return {
+    arrivals: { kind: "recorded", log: logOf(own, peers), scale: 1 },
+    reads: like.reads,
+    ...(like.table === undefined ? {} : { table: like.table }),
+    retries: like.retries,
+    ...(script.draws && { original: like, reservedIds: reserveIds(script, own) }),
+  };
+}
+
+const reserveIds = ({ operations }: Script, own: readonly ScriptOperation[]): ReservedIds => ({
+  byEntry: own.map(({ ids = [] }) => ids),
+  firstFree: operations.reduce((max, { ids = [] }) => Math.max(max, ...ids), -1) + 1,
+});
+
+function logOf(
+  operations: readonly ScriptOperation[],
+  peers: ReadonlyMap<string, number>,
+): RecordedLog {
+  return writtenLog(
+    operations.map((operation) => {
+      const client = peers.get(clientName(operation));
+      if (client !== undefined) return { at: operation.at, client, call: operation.call };
+      throw new RangeError(`expected a client of the script, got ${clientName(operation)}`);
+    }),
+  );
+}

@@ -1,0 +1,117 @@
+/**
+ * Applies shrinking passes cheaply but safely. Trials stop soon after the time of the failure. Their
+ * outcome counts only after a complete run has confirmed it, and a run without the injected bug has passed.
+ */
+
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import type { Draw } from "./draw.ts";
+import type { Script } from "./script.ts";
+import type { Breach, Target, TrialOptions, Trials } from "./trial.ts";
+
+export type Pass = (breach: Breach, target: Target, trials: Trials) => Breach;
+
+export class Search {
+  /** The smallest confirmed failure. */
+  best: Breach;
+  private readonly target: Target;
+  private readonly trials: Trials;
+  /** The original failure disappears without the injected bug, so every smaller one has to. */
+  private readonly needsBug: boolean;
+  /** How long a trial continues after the failure. */
+  private readonly margin: number;
+  /** Set once an unconfirmed trial has been wrong. */
+  private confirmsEachTrial = false;
+  private readonly rejected = new WeakMap<readonly Draw[], Set<string>>();
+
+  constructor(base: Breach, target: Target, trials: Trials, needsBug: boolean) {
+    this.best = base;
+    this.target = target;
+    this.trials = trials;
+    this.needsBug = needsBug;
+    this.margin =
+      [ms(200), seconds(2)].find((margin) =>
+        trials.breach(base.script, { stopAt: failureTime(base) + margin }),
+      ) ?? Number.POSITIVE_INFINITY;
+  }
+
+  apply(passes: readonly Pass[]): void {
+    let latest = this.best;
+    const trials = this.wrapTrials((script, options) => {
+      const breach = this.runTrial(script, {
+        stopAt: failureTime(latest) + this.margin,
+        ...options,
+      });
+      latest = breach ?? latest;
+      return breach;
+    });
+    const { script } = passes.reduce(
+      (breach, pass) => pass(breach, this.target, trials),
+      this.best,
+    );
+    if (script === this.best.script || this.attempt(script) || this.confirmsEachTrial) return;
+    this.confirmsEachTrial = true;
+    this.apply(passes);
+  }
+
+  /** Keeps the script and returns true if its failure is confirmed. */
+  attempt(script: Script): boolean {
+    const breach = this.confirm(script);
+    this.best = breach ?? this.best;
+    return breach !== undefined;
+  }
+
+  private confirm(script: Script): Breach | undefined {
+    const breach = this.trials.breach(script, { ignoresBudget: true });
+    return breach === undefined || (this.needsBug && failsWithoutBug(script, this.trials))
+      ? undefined
+      : breach;
+  }
+
+  private runTrial(script: Script, options: TrialOptions): Breach | undefined {
+    if (this.trials.spent || options.recorder !== undefined)
+      return this.trials.breach(script, options);
+    // Later rounds repeat many trials of earlier ones.
+    const pins = script.draws?.pinned.length ? script.draws.pinned : noPins;
+    const rejected = this.rejected.get(pins) ?? new Set();
+    const key =
+      script.operations.length > maxRemembered
+        ? undefined
+        : JSON.stringify({ ...script, draws: script.draws?.seed });
+    if (key !== undefined && rejected.has(key)) return undefined;
+    const quick = this.trials.breach(script, options);
+    const breach = quick !== undefined && this.confirmsEachTrial ? this.confirm(script) : quick;
+    if (breach === undefined && key !== undefined) this.rejected.set(pins, rejected.add(key));
+    return breach;
+  }
+
+  private wrapTrials(breach: Trials["breach"]): Trials {
+    const { trials } = this;
+    return {
+      breach,
+      get runs() {
+        return trials.runs;
+      },
+      get events() {
+        return trials.events;
+      },
+      get spent() {
+        return trials.spent;
+      },
+    };
+  }
+}
+
+const noPins: readonly Draw[] = [];
+
+/** Scripts with more requests are rarely tried twice. */
+const maxRemembered = 100;
+
+/** A check of the final state has no time of its own. It needs the whole recovery period. */
+function failureTime({ script, found }: Breach): number {
+  const { kind, at } = found;
+  const isAtEnd = kind === "final" || at === undefined;
+  return isAtEnd ? script.length + script.settle : Math.max(script.length, at);
+}
+
+export const failsWithoutBug = (script: Script, trials: Trials): boolean =>
+  trials.breach(script, { withoutBug: true, ignoresBudget: true }) !== undefined;

@@ -1,0 +1,18 @@
+import { poisson } from "../../../sim/client/workload/arrivals.ts";
+import { zipf } from "../../../sim/client/workload/keys.ts";
+import { openLoop } from "../../../sim/client/workload/workload.ts";
+import { cut } from "../../../sim/faults/cut.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
+import minorityCut from "../../catalog/partitions/network-partition.ts";
+
+/** A cut that lasts as long as it takes for a successor to serve, and a load that is soon over. */
+export const shortCut = {
+  ...minorityCut,
+  workload: openLoop({
+    arrivals: poisson({ perSecond: 100 }),
+    writes: 0.5,
+    keys: zipf({ keys: 20, exponent: 0.99 }),
+  }),
+  faults: [cut({ groups: [["a"], ["b", "c"]], from: seconds(1), until: seconds(4) })],
+  duration: seconds(5),
+};

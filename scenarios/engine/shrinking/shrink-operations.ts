@@ -1,0 +1,45 @@
+import { itemsNamed } from "../../../sim/client/items-named.ts";
+import { removeChunks } from "./ddmin.ts";
+import { Reduction } from "./reduction.ts";
+import type { ScriptOperation } from "./script.ts";
+import type { Breach, Target, Trials } from "./trial.ts";
+
+/**
+ * Removes requests in ever smaller chunks.
+ *
+ * @param maxChunks limits the effort; see `removeChunks`
+ */
+export function shrinkOperations(
+  breach: Breach,
+  _target: Target,
+  trials: Trials,
+  maxChunks?: number,
+): Breach {
+  const reduction = new Reduction(breach, trials);
+  removeChunks(
+    breach.script.operations,
+    (operations) => reduction.attempt({ operations }),
+    maxChunks,
+  );
+  return reduction.best;
+}
+
+/** Tries to remove, in one step, all requests that the failure does not mention. */
+export function keepMentioned(breach: Breach, _target: Target, trials: Trials): Breach {
+  const reduction = new Reduction(breach, trials);
+  guessRelevant(breach)
+    .filter(({ length }) => length < breach.script.operations.length)
+    .some((operations) => reduction.attempt({ operations }));
+  return reduction.best;
+}
+
+/** The requests that the check names, and then all requests for their keys. */
+function guessRelevant({ script: { operations }, found }: Breach): (readonly ScriptOperation[])[] {
+  const ids = new Set<number>(found.operations);
+  const named = operations.filter((each) => each.ids?.some((id) => ids.has(id)));
+  const keys = new Set([...named.flatMap(listKeys), ...found.reason.split(/[^\w-]+/)]);
+  return [named, operations.filter((each) => listKeys(each).some((key) => keys.has(key)))];
+}
+
+const listKeys = ({ call }: ScriptOperation): string[] =>
+  [call, ...itemsNamed(call)].map(({ key }) => key).filter((key) => key !== "");

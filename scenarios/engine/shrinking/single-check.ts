@@ -1,0 +1,23 @@
+import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
+import { checksOf, type SystemUnderTest } from "../../../properties/system-checks.ts";
+import type { System } from "../../../sim/kernel/system.ts";
+
+/** Whether running `check` produces the result `property`. The log's order is checked with linearizability. */
+export const producesResult = (check: string, property: string): boolean =>
+  check === property || (check === linearizable.name && property === linearizableInTheLog.name);
+
+/** The system without its metrics and its other checks, which take much of a run's time. */
+export function withSingleCheck(system: System, property: string): SystemUnderTest {
+  const { recorders: _, invariants, guarantees = [], ...checks } = checksOf(system);
+  return {
+    ...system,
+    checks: {
+      ...checks,
+      invariants: invariants.filter(({ name }) => name === property),
+      guarantees: guarantees.filter(
+        (each) => producesResult(each.property.name, property) || each.covers?.includes(property),
+      ),
+    },
+  } as SystemUnderTest;
+}

@@ -1,0 +1,267 @@
+/**
+ * The draw source of scripted runs. A value depends only on the draw's identity, never on how many
+ * values other requests or faults have drawn.
+ */
+
+import { client } from "../../../sim/client/client.ts";
+import type { Sampler } from "../../../sim/kernel/random/distribution.ts";
+import type {
+  DrawingLink,
+  DrawingRole,
+  DrawSource,
+} from "../../../sim/kernel/random/draw-source.ts";
+import type { RandomStream } from "../../../sim/kernel/random/random.ts";
+import type { AnyMessage, Event } from "../../../sim/kernel/role.ts";
+import type { Draw, DrawKind, ScriptDraws } from "./draw.ts";
+import { type Cause, DrawCauses, decodeCause, encodeCause } from "./draw-causes.ts";
+import { DrawSite, type SitePins } from "./draw-site.ts";
+import type { ScriptFault } from "./script.ts";
+
+export interface DrawRecorder {
+  /** Take the values from the sequential streams, as the original run did. */
+  readonly usesStreams: boolean;
+  /** `isDefault`: the draw has this value without a pin. */
+  onDraw(draw: Draw, isDefault: boolean): void;
+  onSend?(sender: DrawingRole): void;
+}
+
+export class StableDraws implements DrawSource {
+  private readonly seed: number;
+  private readonly pins: ReadonlyMap<string, SitePins>;
+  private readonly faults: readonly ScriptFault[];
+  private readonly recorder: DrawRecorder | undefined;
+  private readonly usesStreams: boolean;
+  private readonly causes = new DrawCauses();
+  private readonly sites = new Map<string, DrawSite>();
+  private readonly cachedSites = new Map<object, Map<string | number, DrawSite>>();
+  private role!: DrawingRole;
+  private trigger = "";
+  /** The latest message. Draws of faults and duplicates take their identity from it. */
+  private message!: { site: DrawSite; cause: Cause; index: number; duplicates: number };
+
+  constructor(
+    { seed, pinned }: ScriptDraws,
+    faults: readonly ScriptFault[],
+    recorder?: DrawRecorder,
+  ) {
+    this.seed = seed;
+    this.pins = indexPins(pinned);
+    this.faults = faults;
+    this.recorder = recorder;
+    this.usesStreams = recorder?.usesStreams ?? false;
+  }
+
+  onEvent(number: number, cause: number, now: number): void {
+    this.causes.onEvent(number, cause, now);
+  }
+
+  onDispatch(role: DrawingRole, event: Event<AnyMessage, unknown> | undefined): void {
+    this.role = role;
+    this.causes.onDispatch(event);
+    if (event?.kind === "message") this.trigger = event.message.kind;
+    else this.trigger = event?.kind === "timer" ? event.timer : (event?.kind ?? "start");
+  }
+
+  messageDelay(link: DrawingLink, message: AnyMessage): number {
+    const { from, to } = link;
+    const { kind } = message;
+    const site = this.cachedSite(
+      link,
+      kind,
+      "message",
+      () => `${kind} from ${roleName(from)} to ${roleName(to)}`,
+    );
+    const cause = this.causes.attributeMessage(from, message);
+    const index = site.nextIndex(cause);
+    this.message = { site, cause, index, duplicates: 0 };
+    this.recorder?.onSend?.(from);
+    return this.drawDuration(
+      site,
+      cause,
+      index,
+      link.delay,
+      this.usesStreams ? link.random : undefined,
+    );
+  }
+
+  duplicateDelay(link: DrawingLink): number {
+    this.message.duplicates += 1;
+    const { site, cause, index, duplicates } = this.message;
+    const copy = this.site("message", `duplicate ${duplicates} of ${site.subject}`);
+    return this.drawDuration(
+      copy,
+      cause,
+      index,
+      link.delay,
+      this.usesStreams ? link.copies : undefined,
+    );
+  }
+
+  diskTime(access: "write" | "read", sample: Sampler, stream: RandomStream): number {
+    const site = this.cachedSite(
+      this.role,
+      access,
+      "disk",
+      () => `${access} of ${roleName(this.role)}`,
+    );
+    const cause = this.causes.current;
+    return this.drawDuration(
+      site,
+      cause,
+      site.nextIndex(cause),
+      sample,
+      this.usesStreams ? stream : undefined,
+    );
+  }
+
+  timerDelay(timer: string, min: number, max: number, stream: RandomStream): number {
+    const site = this.cachedSite(
+      stream,
+      timer,
+      "timer",
+      () => `${withoutNumbers(timer)} of ${roleName(this.role)}`,
+    );
+    const cause = this.causes.attributeTimer(this.role, timer);
+    return this.drawInteger(site, cause, site.nextIndex(cause), [min, max], stream);
+  }
+
+  pickStream(stream: RandomStream): RandomStream {
+    return toStream((count) => {
+      const site = this.cachedSite(
+        stream,
+        this.trigger,
+        "choice",
+        () => `${roleName(this.role)} on ${withoutNumbers(this.trigger)}`,
+      );
+      const cause = this.causes.current;
+      return this.drawInteger(site, cause, site.nextIndex(cause), [0, count - 1], stream);
+    });
+  }
+
+  faultStream(position: number, stream: RandomStream): RandomStream {
+    // A fault that was added to the file by hand has no ID.
+    const id = this.faults[position]?.id ?? -1 - position;
+    let latest: object | undefined;
+    let step = 0;
+    return toStream((count) => {
+      step = latest === this.message ? step + 1 : 1;
+      latest = this.message;
+      const { site, cause, index } = this.message;
+      const own = this.cachedSite(
+        site,
+        step * 0x10_0000 + position,
+        "fault",
+        () => `fault ${id} draw ${step} for ${site.subject}`,
+      );
+      return this.drawInteger(own, cause, index, [0, count - 1], stream);
+    });
+  }
+
+  crashStream(role: DrawingRole, stream: RandomStream): RandomStream {
+    return toStream((count) => {
+      const site = this.site("crash", roleName(role));
+      const cause = this.causes.current;
+      return this.drawInteger(site, cause, site.nextIndex(cause), [0, count - 1], stream);
+    });
+  }
+
+  private drawDuration(
+    site: DrawSite,
+    cause: Cause,
+    index: number,
+    sample: Sampler,
+    stream: RandomStream | undefined,
+  ): number {
+    const given = stream === undefined ? site.pins?.get(cause)?.[index] : sample(stream);
+    return this.choose(site, cause, index, given, sample(midpoint));
+  }
+
+  private drawInteger(
+    site: DrawSite,
+    cause: Cause,
+    index: number,
+    [min, max]: readonly [number, number],
+    stream: RandomStream,
+  ): number {
+    const count = max - min + 1;
+    const given = this.usesStreams ? min + stream.below(count) : site.pins?.get(cause)?.[index];
+    // The range may have changed since the value was pinned, and a role must get what it asked for.
+    const valid = given !== undefined && given >= min && given <= max ? given : undefined;
+    return this.choose(site, cause, index, valid, min + site.hashBelow(count, cause, index));
+  }
+
+  private choose(
+    { kind, subject }: DrawSite,
+    cause: Cause,
+    index: number,
+    given: number | undefined,
+    fallback: number,
+  ): number {
+    const value = given ?? fallback;
+    this.recorder?.onDraw(
+      Object.assign(decodeCause(cause), { kind, subject, index, value }),
+      value === fallback,
+    );
+    return value;
+  }
+
+  /** Building and hashing the subject for every draw would dominate the cost of a run. */
+  private cachedSite(
+    owner: object,
+    key: string | number,
+    kind: DrawKind,
+    subject: () => string,
+  ): DrawSite {
+    const sites = getOrCreate(this.cachedSites, owner, () => new Map<string | number, DrawSite>());
+    return getOrCreate(sites, key, () => this.site(kind, subject()));
+  }
+
+  private site(kind: DrawKind, subject: string): DrawSite {
+    const name = `${kind} ${subject}`;
+    return getOrCreate(
+      this.sites,
+      name,
+      () => new DrawSite(kind, subject, this.seed, this.pins.get(name)),
+    );
+  }
+}
+
+/** Makes a sampler return its median. A mixture returns the median of its middle part. */
+const midpoint = { u32: (): number => 0x8000_0000 };
+
+/** Clients share a name, so that a request keeps its draws when it moves to another client. */
+const roleName = ({ role, address }: DrawingRole): string => (role === client ? "client" : address);
+
+/** Numbers in timer names usually come from counters, which shift when a request is removed. */
+const withoutNumbers = (name: string): string => name.replaceAll(/\d+/g, "N");
+
+const toStream = (below: RandomStream["below"]): RandomStream => ({
+  below,
+  u32: () => below(0x1_0000_0000),
+});
+
+/** Most trials reuse the previous trial's pins. */
+const pinIndexes = new WeakMap<readonly Draw[], Map<string, SitePins>>();
+
+function indexPins(pinned: readonly Draw[]): ReadonlyMap<string, SitePins> {
+  return getOrCreate(pinIndexes, pinned, () => {
+    const sites = new Map<string, SitePins>();
+    for (const pin of pinned) {
+      const site = getOrCreate(sites, `${pin.kind} ${pin.subject}`, (): SitePins => new Map());
+      getOrCreate(site, encodeCause(pin), (): number[] => [])[pin.index] = pin.value;
+    }
+    return sites;
+  });
+}
+
+function getOrCreate<Key, Value>(
+  map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
+  key: Key,
+  create: () => Value,
+): Value {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const created = create();
+  map.set(key, created);
+  return created;
+}

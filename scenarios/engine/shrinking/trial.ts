@@ -1,0 +1,138 @@
+/** Runs scripts to see whether the check still fails. */
+
+import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
+import type { Duration } from "../../../sim/kernel/time.ts";
+import type { RunOptions } from "../run.ts";
+import { prepare } from "../runner/prepare.ts";
+import { runCase } from "../runner/run-case.ts";
+import type { Case, Scenario } from "../scenario.ts";
+import type { Script } from "./script.ts";
+import { scriptedScenario } from "./scripted-scenario.ts";
+import { withSingleCheck } from "./single-check.ts";
+import type { DrawRecorder } from "./stable-draws.ts";
+
+/** The failing check and its run. */
+export interface Target {
+  readonly scenario: Scenario;
+  readonly chosen: Case;
+  readonly property: string;
+  readonly seed: number;
+  readonly changes: Readonly<Record<string, string>>;
+  /** The system without the injected bug. Needed only if the bug is not among `changes`. */
+  readonly correctSystem?: Case["system"];
+}
+
+/** A script with which the check fails. */
+export interface Breach {
+  readonly script: Script;
+  readonly found: PropertyResult;
+  readonly result: CaseResult;
+}
+
+export interface TrialOptions {
+  /** Runs only the target's check, and stops at this time in µs or at the end of the workload. */
+  readonly stopAt?: number;
+  readonly recorder?: DrawRecorder;
+  /** Runs the script without the injected bug. */
+  readonly withoutBug?: boolean;
+  readonly ignoresBudget?: boolean;
+}
+
+export interface Trials {
+  /** Returns undefined if the check does not fail, or if the budget is spent. */
+  breach(script: Script, options?: TrialOptions): Breach | undefined;
+  readonly runs: number;
+  /** The cost of the trials so far. Unlike time, it is the same on every machine. */
+  readonly events: number;
+  /** The budget is used up. */
+  readonly spent: boolean;
+}
+
+/**
+ * @param budget in events; a trial that has started runs to its end
+ * @param onTrial receives the number of runs so far
+ */
+export function trialsOf(target: Target, budget: number, onTrial?: (runs: number) => void): Trials {
+  let maxEvents = Number.POSITIVE_INFINITY;
+  const trials = {
+    runs: 0,
+    events: 0,
+    spent: budget <= 0,
+    breach(script: Script, options: TrialOptions = {}): Breach | undefined {
+      if (trials.spent && !options.ignoresBudget) return undefined;
+      const result = runTrial(
+        options.withoutBug ? removeBug(target) : target,
+        script,
+        options,
+        options.recorder ? undefined : maxEvents,
+      );
+      // A change can set off a message storm, which must not run forever.
+      if (options.recorder?.usesStreams) maxEvents = 100_000 + 10 * (result?.events ?? 0);
+      trials.runs += 1;
+      trials.events += result?.events ?? 0;
+      trials.spent = trials.events >= budget;
+      onTrial?.(trials.runs);
+      const found = result?.properties.find((each) => isBreach(each, target.property));
+      return result === undefined || result.events > maxEvents || found === undefined
+        ? undefined
+        : { script, found, result };
+    },
+  };
+  return trials;
+}
+
+export const isBreach = ({ name, expected, verdict }: PropertyResult, property: string): boolean =>
+  name === property && expected === "holds" && verdict === "broken";
+
+export const hasInjectedBug = ({ changes, correctSystem }: Target): boolean =>
+  changes.bug !== undefined || correctSystem !== undefined;
+
+function removeBug(target: Target): Target {
+  const { bug: _, ...changes } = target.changes;
+  const { chosen, correctSystem = chosen.system } = target;
+  return { ...target, changes, chosen: { ...chosen, system: correctSystem } };
+}
+
+/** Returns undefined if the script is not a valid run. */
+function runTrial(
+  target: Target,
+  script: Script,
+  options: TrialOptions,
+  maxEvents: number | undefined,
+): CaseResult | undefined {
+  const { scenario, property, seed, changes } = target;
+  const { stopAt = Number.POSITIVE_INFINITY, recorder } = options;
+  try {
+    const scripted = scriptedScenario(scenario, target.chosen, script, property, recorder);
+    const { chosen, name, assembled } = prepare(scripted, { seed, changes })[0]!;
+    const phases = { ...assembled.phases, end: Math.min(assembled.phases.end, stopAt) as Duration };
+    const system = Number.isFinite(stopAt)
+      ? withSingleCheck(assembled.system, property)
+      : assembled.system;
+    return runCase(
+      chosen,
+      name,
+      { ...assembled, system, phases },
+      {
+        seed,
+        mode: "fast",
+        record: false,
+        coverage: false,
+        usage: false,
+        maxEvents,
+        scratch: undefined,
+        others: new Map(),
+        onProgress: undefined,
+      },
+    ).recording.result;
+  } catch (error) {
+    // A changed script may be invalid, or may crash the protocol. Neither is the failure being shrunk.
+    if (error instanceof RangeError || recorder === undefined) return undefined;
+    throw error;
+  }
+}
+
+export const scriptOptions = (
+  { seed, changes }: Pick<Target, "seed" | "changes">,
+  record: boolean,
+): RunOptions => ({ seed, changes, mode: "fast", record });

@@ -1,0 +1,88 @@
+/** Every system of the house passes the same test. */
+
+import test from "ava";
+import {
+  type Address,
+  answer,
+  type ConformanceOptions,
+  conformanceOf,
+  emptyStore,
+  type ItemStore,
+  place,
+  protocol,
+  type Request,
+  type Response,
+  type Role,
+  type System,
+} from "../../../api/index.ts";
+import { driverOf, underTest } from "../../../properties/system-checks.ts";
+import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { cassandra } from "../../systems/cassandra.ts";
+import { dynamo } from "../../systems/dynamo.ts";
+import { dynamodb, fleet } from "../../systems/dynamodb.ts";
+import { mongodb } from "../../systems/mongodb.ts";
+import { relational } from "../../systems/relational.ts";
+import { singleCopy } from "../../systems/single-copy.ts";
+import { lockingStore } from "../runner/locking-store.test-helper.ts";
+import { levelsDriver, levelsStore } from "./levels-store.test-helper.ts";
+
+const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> = {
+  "single-copy": [singleCopy()],
+  "levels of consistency": [underTest(levelsStore(), { invariants: [] }, levelsDriver)],
+  "transactions request by request": [lockingStore(), { seeds: 4 }],
+  dynamodb: [dynamodb()],
+  dynamo: [dynamo()],
+  cassandra: [cassandra()],
+  // Runs are short: elections have to be quick.
+  mongodb: [mongodb({ electionTimeout: seconds(1), heartbeatEvery: ms(200) })],
+  "mongodb, sharded": [
+    mongodb({ shards: 1, electionTimeout: seconds(1), heartbeatEvery: ms(200) }),
+  ],
+  relational: [relational({ lockLasts: seconds(1), renewEvery: ms(200), checkEvery: ms(200) })],
+  "dynamodb, a fleet": [
+    fleet({ tables: [{ name: "t", capacity: { mode: "on-demand" }, partitions: 1 }] }),
+    { table: "t", seeds: 4 },
+  ],
+};
+
+for (const [name, [system, options]] of Object.entries(systems)) {
+  test(`${name} conforms [long]`, (t) => {
+    for (const { name: asked, verdict, reason } of conformanceOf(system, options)) {
+      t.is(verdict, "holds", `${asked}: ${reason}`);
+    }
+  });
+}
+
+test("an isolation that promises more than it keeps does not conform", (t) => {
+  const store = lockingStore();
+  const isolation = { "read-uncommitted": "linearizable" } as const;
+  const boasting = underTest(store, store.checks, { ...driverOf(store), isolation });
+  const { verdict, reason } = conformanceOf(boasting, { seeds: 1 }).at(-1)!;
+  t.is(verdict, "broken", reason);
+  // Its unlocked writes are not logged either, so a crash makes it reuse their versions.
+  t.regex(reason, /^(lost-update|duplicate-writes)/);
+});
+
+test("a store that answers before its disk has the write does not conform", (t) => {
+  const early = protocol({
+    name: "early",
+    deploy: ({ zones }) => ({
+      machines: [{ name: "store", zone: zones[0]!.name }],
+      placements: [place({ address, machine: "store", role: forgetful, setup: {} })],
+      entry: Object.fromEntries(zones.map(({ name }) => [name, address])),
+    }),
+  });
+  const verdicts = conformanceOf(early).map(({ verdict }) => verdict);
+  t.deepEqual(verdicts, ["holds", "holds", "broken", "broken"]);
+});
+
+const address = "store" as Address;
+
+const forgetful: Role<ItemStore, Request | Response, never, object> = {
+  name: "store",
+  start: emptyStore,
+  handle(state, event, effects) {
+    if (event.kind !== "message") return;
+    effects.send(event.from, answer(state, event.message as Request));
+  },
+};

@@ -1,0 +1,75 @@
+/** Whatever a setting is given, a run comes to a verdict, or one sentence refuses the value. */
+
+import test from "ava";
+import fc from "fast-check";
+import { seconds } from "../../../sim/kernel/time.ts";
+import choosingALevel from "../../catalog/consistency/choosing-a-consistency-level.ts";
+import siblings from "../../catalog/consistency/siblings-without-a-failure.ts";
+import healthyDay from "../../catalog/cost/healthy-day.ts";
+import rollback from "../../catalog/failover/mongodb-rollback.ts";
+import globalTable from "../../catalog/global-tables/global-table.ts";
+import dnsOutage from "../../catalog/operations/dns-outage-of-2025.ts";
+import metadataStorm from "../../catalog/operations/metadata-storm-of-2015.ts";
+import { relational } from "../../systems/relational.ts";
+import { prepare } from "../runner/prepare.ts";
+import { type Scenario, scenario } from "../scenario.ts";
+import { simulate } from "./simulate.ts";
+
+const sql: Scenario = scenario({ ...healthyDay, cases: [{ system: relational(), expect: [] }] });
+
+/** One of each system; the fleet has settings in force that a single partition has not. */
+const worlds: readonly Scenario[] = [
+  healthyDay,
+  globalTable,
+  siblings,
+  choosingALevel,
+  rollback,
+  sql,
+  dnsOutage,
+  metadataStorm,
+];
+
+/** Far more than any of these runs has, and soon over. */
+const maxEvents = 400_000;
+
+const ends: Readonly<Record<string, readonly string[]>> = {
+  time: ["0s", "1us", "3us", "100000h", "2000000h"],
+  count: ["0", "1", "999999999999999"],
+  share: ["0", "1"],
+  "on or off": ["on", "off"],
+};
+
+for (const world of worlds) {
+  const { duration: _, ...first } = world.cases[0]!;
+  const short = { ...world, duration: seconds(0.2), settle: seconds(0.2), cases: [first] };
+  const preparedWith = (changes: Readonly<Record<string, string>>) =>
+    prepare(short, { changes, seed: 1 })[0]!.assembled;
+  const { system } = preparedWith({});
+  const clients = ["timeout", "retryBase", "throttlingBase", "retryCap"];
+  const tried = [
+    ...system.settings.map(({ name, unit }) => ({ name, unit })),
+    ...clients.map((name) => ({ name: `client.${name}`, unit: "time" })),
+    { name: "client.attempts", unit: "count" },
+  ].flatMap(({ name, unit }) => (ends[unit] ?? []).map((value) => ({ name, value })));
+
+  test(`${system.name} (${world.name}) ends whatever its settings are`, (t) => {
+    t.true(tried.length > 10);
+    fc.assert(
+      fc.property(fc.constantFrom(...tried), ({ name, value }) => {
+        const changes = { [name]: value };
+        try {
+          preparedWith(changes);
+        } catch (error) {
+          if (!(error instanceof RangeError)) throw error;
+          t.regex(error.message, /expected/);
+          return;
+        }
+        const { cases, events } = simulate(short, { changes, maxEvents });
+        const failed = cases[0]!.properties.find((each) => each.name === "assertions");
+        t.not(failed?.verdict, "broken", `${name}=${value}: ${failed?.reason}`);
+        t.true(events < maxEvents, `${name}=${value}: ${events} events`);
+      }),
+      { numRuns: 20 },
+    );
+  });
+}

@@ -1,0 +1,67 @@
+import test from "ava";
+import {
+  fleet,
+  openLoop,
+  poisson,
+  region,
+  scenario,
+  seconds,
+  simulate,
+  uniformKeys,
+} from "../../../api/index.ts";
+
+/** Twice what a table of 5 write units a second serves, for longer than saved capacity lasts. */
+const overload = (sdk: "javascript" | "java") =>
+  simulate(
+    scenario({
+      name: "overload",
+      question: "How long does a caller of a throttled table wait?",
+      source: "a table that was bought too small",
+      claims: [],
+      faults: [],
+      topology: { zones: ["a", "b", "c"].map((name) => ({ name, machines: 1 })), ...region },
+      client: { sdk },
+      tenants: [
+        {
+          name: "shop",
+          zones: { a: 1 },
+          workload: openLoop({
+            arrivals: poisson({ perSecond: 10 }),
+            writes: 1,
+            keys: uniformKeys({ keys: 100 }),
+            table: "t",
+          }),
+        },
+      ],
+      duration: seconds(30),
+      settle: seconds(30),
+      seeds: { first: 1, count: 1 },
+      cases: [
+        {
+          system: fleet({
+            tables: [{ name: "t", capacity: { mode: "provisioned", read: 5, write: 5 } }],
+          }),
+          expect: [],
+        },
+      ],
+    }),
+  ).cases[0]!;
+
+test("what throttled callers waited is told with their retries, and who was refused comes first", (t) => {
+  const { measures, sentence } = overload("javascript");
+  const value = (name: string) => measures[name]!.value;
+  t.true(value("writeAttemptLatencyMax") < 20);
+  t.true(value("writeLatencyMax") > 1_000);
+  t.true(value("writeWaitServedOrNotMax") >= value("writeLatencyMax"));
+  const refused = value("requestsRefused");
+  t.true(refused > 0);
+  t.is(value("requestsServed"), (value("requests") - refused) / value("requests"));
+  t.regex(sentence, /^\d+ of \d+ requests served, \d+ refused \(TableWriteProvisionedThroughput/);
+});
+
+test("retries go on behind the load: Java's bring through what JavaScript's give up", (t) => {
+  const [java, javascript] = [overload("java"), overload("javascript")].map(
+    ({ measures }) => measures.requestsServed!.value,
+  );
+  t.true(java! > javascript!);
+});

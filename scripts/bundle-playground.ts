@@ -1,0 +1,27 @@
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import { allScenarios, listScenarioFiles } from "../cli/catalog/catalog.ts";
+
+const root = new URL("../", import.meta.url);
+
+/** The simulator with every scenario, as one script for a browser's worker. */
+export async function bundlePlayground(): Promise<string> {
+  const catalog = new URL("scenarios/catalog/", root);
+  const files = listScenarioFiles(catalog);
+  const imports = (await allScenarios({ scenarios: catalog })).map(
+    ({ name }) => `"${name}": () => import("./${files.get(name)!.href.slice(root.href.length)}")`,
+  );
+  const contents = `import { serve } from "./cli/commands/site/playground-worker.ts";
+const scenarios = { ${imports.join(", ")} };
+serve(self, async (name) => (await scenarios[name]()).default);`;
+  const { outputFiles } = await build({
+    stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
+    bundle: true,
+    minify: true,
+    format: "iife",
+    platform: "browser",
+    target: "es2022",
+    write: false,
+  });
+  return outputFiles[0]!.text;
+}

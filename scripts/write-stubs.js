@@ -1,0 +1,69 @@
+/**
+ * Usage: node scripts/write-stubs.js
+ *
+ * Writes dist/stubs/, which is the target of the one wildcard in the package's `exports`. It has a
+ * module for each released import path (api/manifest.yaml) and for each built-in scenario.
+ */
+
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { posix } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parse } from "yaml";
+import { root } from "./paths.js";
+
+/** @typedef {Record<string, string>} Stub export clauses by source file */
+
+/** @returns {Map<string, Stub>} the stubs by released import path */
+export function readManifest() {
+  /** @type {Record<string, Stub | string>} */
+  const entries = parse(readFileSync(new URL("api/manifest.yaml", root), "utf8"), {
+    uniqueKeys: false,
+  });
+  return new Map(
+    Object.entries(entries).map(([path, entry]) => [
+      path,
+      /** @type {Stub} */ (typeof entry === "string" ? entries[entry] : entry),
+    ]),
+  );
+}
+
+/** @returns {[string, Stub][]} */
+const listScenarioStubs = () =>
+  readdirSync(new URL("scenarios/catalog/", root), { recursive: true, encoding: "utf8" })
+    .map((file) => file.replaceAll("\\", "/"))
+    .filter((file) => /^[a-z-]+\/[a-z0-9-]+\.ts$/.test(file))
+    .map((file) => [
+      `scenarios/${posix.basename(file, ".ts")}`,
+      { [`scenarios/catalog/${file}`]: "default" },
+    ]);
+
+/**
+ * @param {Stub} stub
+ * @param {(source: string) => string} toSpecifier
+ * @param {boolean} withTypes
+ */
+export function formatStub(stub, toSpecifier, withTypes) {
+  const lines = Object.entries(stub).flatMap(([source, clause]) => {
+    const names = clause.split(", ").filter((name) => withTypes || !name.startsWith("type "));
+    return names.length > 0
+      ? `export { ${names.join(", ")} } from "${toSpecifier(source)}";\n`
+      : [];
+  });
+  return lines.join("") || "export {};\n";
+}
+
+/** @param {URL} compiled the folder that holds the compiled sources */
+export function writeStubs(compiled) {
+  rmSync(new URL("stubs/", compiled), { recursive: true, force: true });
+  for (const [path, stub] of new Map([...listScenarioStubs(), ...readManifest()])) {
+    const file = `stubs/${path}`;
+    /** @param {string} source */
+    const toSpecifier = (source) =>
+      posix.relative(posix.dirname(file), source.replace(/ts$/, "js"));
+    mkdirSync(new URL(posix.dirname(file), compiled), { recursive: true });
+    writeFileSync(new URL(`${file}.js`, compiled), formatStub(stub, toSpecifier, false));
+    writeFileSync(new URL(`${file}.d.ts`, compiled), formatStub(stub, toSpecifier, true));
+  }
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) writeStubs(new URL("dist/", root));

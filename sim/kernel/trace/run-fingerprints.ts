@@ -1,0 +1,47 @@
+import type { RoleRegistry } from "../role-registry.ts";
+import type { Run } from "../run.ts";
+import { canonicalText } from "./canonical-text.ts";
+import { hashData } from "./data-hash.ts";
+import { Fingerprint } from "./fingerprint.ts";
+
+/** Separate hashes of a run up to now, 16 hex digits each. */
+export interface RunFingerprints {
+  /** Every trace record. Names are hashed by order of first use, so renaming one changes nothing. */
+  events(): string;
+  /** The durable records on every disk. */
+  storage(): string;
+  /**
+   * The events and the private state of every role. A refactoring changes this hash, so never store
+   * it. Version 0.1.0 did, as its fingerprint; keep the definition so that those runs can be verified.
+   */
+  states(): string;
+}
+
+export function createRunFingerprints(run: Run, registry: RoleRegistry): RunFingerprints {
+  const hashEvents = (): Fingerprint => {
+    const print = run.recorder.fingerprint.copy();
+    print.add(run.events);
+    return print;
+  };
+  return {
+    events: () => hashEvents().hex(),
+    storage() {
+      const print = new Fingerprint();
+      for (const instance of registry.instances) {
+        if (instance === undefined || instance.log.durable.length === 0) continue;
+        print.add(instance.index);
+        for (const record of instance.log.durable) print.add(hashData(record));
+      }
+      return print.hex();
+    },
+    states() {
+      const print = hashEvents();
+      for (const instance of registry.instances) {
+        if (instance === undefined) continue;
+        print.addText(instance.address);
+        print.addText(canonicalText(instance.state));
+      }
+      return print.hex();
+    },
+  };
+}

@@ -1,0 +1,49 @@
+/** Checksums by which replicas and archives are compared (ATC '22, §5.2, §5.3). */
+
+import type { Value } from "../../../../parts/condition.ts";
+import type { OrderedMap } from "../../../../parts/ordered-map.ts";
+import type { Item, LogRecord } from "../../messages/records.ts";
+
+const prime = 0x01000193;
+
+/** FNV-1a over 32 bits at a time: two UTF-16 code units of a text, and its length at the end. */
+function hashText(text: string, seed: number): number {
+  const { length } = text;
+  let hash = seed;
+  for (let at = 1; at < length; at += 2) {
+    hash = Math.imul(hash ^ (text.charCodeAt(at - 1) | (text.charCodeAt(at) << 16)), prime);
+  }
+  if (length % 2 === 1) hash = Math.imul(hash ^ text.charCodeAt(length - 1), prime);
+  return Math.imul(hash ^ (hash >>> 15) ^ length, prime);
+}
+
+/** A whole number of up to 53 bits. */
+const hashNumber = (count: number, seed: number): number =>
+  Math.imul(Math.imul(seed ^ count, prime) ^ Math.floor(count / 0x1_0000_0000), prime);
+
+const hashValue = (value: Value | undefined, seed: number): number =>
+  Number.isSafeInteger(value)
+    ? hashNumber(value as number, seed ^ 1)
+    : hashText(String(value), seed ^ (typeof value === "string" ? 2 : 3));
+
+/** Over all items, whatever their order. */
+export function sumOf(items: OrderedMap<Item>): number {
+  let sum = 0;
+  for (const bucket of items.buckets) {
+    for (const [key, { value, lsn }] of bucket) {
+      sum ^= hashNumber(lsn, hashValue(value, hashText(key, prime)));
+    }
+  }
+  return sum >>> 0;
+}
+
+/** Over the contents of records in their order, whatever ballot they are logged under. */
+export function checksumOf(records: readonly LogRecord[]): number {
+  let hash = prime;
+  for (const { lsn, key, value, request, order } of records) {
+    hash = hashText(key, hashNumber(lsn, hash));
+    hash = order === undefined ? hashValue(value, hash) : hashText(order.kind, hash);
+    hash = hashNumber(request, hash);
+  }
+  return hash >>> 0;
+}

@@ -1,13 +1,9 @@
 /** What all pages are made of: one file that opens from disk and asks nobody for anything. */
 
-import { closerScript } from "./closer-script.ts";
-import { closerScriptDigest } from "./closer-script-digest.ts";
 import { chartWidth, plotLeft, plotRight } from "./drawing/frame.ts";
 import { patternSheet } from "./drawing/patterns.ts";
 import { type Markup, markup, type Part, trusted } from "./escape.ts";
-import { filmScriptDigest } from "./film/film-script-digest.ts";
-import { script } from "./script.ts";
-import { scriptDigest } from "./script-digest.ts";
+import { playerScript, reportScript, zoomScript } from "./page-scripts.generated.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { pageStyle } from "./style/page-style.ts";
 import { theme } from "./style/theme.ts";
@@ -28,12 +24,12 @@ ${content}</body></html>
 export const htmlPage = (title: string, content: Part): Markup =>
   document(
     title,
-    `'${scriptDigest}' '${filmScriptDigest}' '${closerScriptDigest}'`,
+    `'${reportScript.digest}' '${playerScript.digest}' '${zoomScript.digest}'`,
     markup`${patternSheet}<main data-plot="${String(plotLeft)} ${String(plotRight)} ${String(chartWidth)}">
 ${content}</main><div id="tip" role="status" hidden></div>
-<script>${trusted(script)}</script><script>${trusted(closerScript)}</script>`,
+<script>${trusted(reportScript.text)}</script><script>${trusted(zoomScript.text)}</script>`,
   );
 
 /** A page without them. @param scripts what its policy allows beside the film's script */
 export const plainPage = (title: string, content: Part, scripts = ""): Markup =>
-  document(title, `'${filmScriptDigest}' ${scripts}`.trim(), markup`<main>${content}</main>`);
+  document(title, `'${playerScript.digest}' ${scripts}`.trim(), markup`<main>${content}</main>`);

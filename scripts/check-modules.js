@@ -46,6 +46,8 @@ const modules = listSources()
   .map((path) => ({ path, url: toCompiledUrl(new URL(path, root).href) }))
   // A module that has only types compiles to nothing but its source map.
   .filter(({ url }) => !readFileSync(new URL(url), "utf8").startsWith("//# sourceMappingURL"));
+const needsOtherProgram = (/** @type {string} */ path) =>
+  needOtherPrograms.has(path) || path.startsWith("reports/browser/");
 const untested = modules.filter(({ url }) => !covered.has(url)).map(({ path }) => path);
 
 console.log(
@@ -53,7 +55,7 @@ console.log(
 );
 for (const path of untested) {
   console.log(
-    `  ${path}: ${needOtherPrograms.has(path) ? "needs Redis or a browser" : "ERROR, no quick test calls this module"}`,
+    `  ${path}: ${needsOtherProgram(path) ? "needs Redis or a browser" : "ERROR, no quick test calls this module"}`,
   );
 }
-process.exitCode = status === 0 && untested.every((path) => needOtherPrograms.has(path)) ? 0 : 1;
+process.exitCode = status === 0 && untested.every(needsOtherProgram) ? 0 : 1;

@@ -19,6 +19,7 @@ import {
 } from "node:fs";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
+import { bundlePageScripts } from "./bundle-page-scripts.js";
 import { compiledFastCheckAva, output, root, sourceFolders, toCompiledUrl } from "./paths.js";
 
 const manifest = new URL("manifest.json", output);
@@ -35,6 +36,7 @@ export const listSources = () =>
     .sort();
 
 export async function compile() {
+  await bundlePageScripts();
   const compiler = createHash("sha256")
     .update(root.href)
     .update(readFileSync(new URL("transpile.js", import.meta.url)))

@@ -1,7 +1,7 @@
 import test from "ava";
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { openBrowser, openPage } from "../browser/browser.test-helper.ts";
+import { openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 
 test("a film plays, pauses, steps by keys and buttons, and keeps its step in the address [needs chromium]", async (t) => {

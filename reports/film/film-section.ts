@@ -2,8 +2,8 @@ import { instantText } from "../../properties/number-text.ts";
 import type { CaseRecording, Film } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
+import { playerScript } from "../page-scripts.generated.ts";
 import { filmOperations } from "./film-operations.ts";
-import { filmScript } from "./film-script.ts";
 import { filmStage } from "./film-stage.ts";
 import { filmStill } from "./film-still.ts";
 import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
@@ -68,6 +68,6 @@ export function filmSection({ film, operations, caseName }: ToFilm): Markup {
   )}</ol>
 <div class="film-player"><div class="film-controls"><button type="button" class="film-back">◀ Step</button><button type="button" class="film-play">▶ Play</button><button type="button" class="film-on">Step ▶</button><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label><span class="soft">Space plays, ← and → step; the address keeps the step.</span></div></div>
 ${filmOperations(drawn, wrong)}
-</section><script>${trusted(filmScript)}</script>
+</section><script>${trusted(playerScript.text)}</script>
 `;
 }

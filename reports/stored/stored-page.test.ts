@@ -1,14 +1,5 @@
-import { createHash } from "node:crypto";
 import test from "ava";
-import { listScript } from "./list-script.ts";
-import { listScriptDigest } from "./list-script-digest.ts";
 import { storedPage } from "./stored-page.ts";
-
-test("the policy allows this script and no other, which fetches nothing", (t) => {
-  const digest = createHash("sha256").update(listScript).digest("base64");
-  t.is(listScriptDigest, `sha256-${digest}`, "after a change, copy the digest found here");
-  t.notRegex(listScript, /<\/|fetch|XMLHttp|import|localStorage|Date|setTimeout|innerHTML|https?:/);
-});
 
 test("names are text, and a list of very many runs says how many it leaves out", (t) => {
   const entry = {

@@ -3,10 +3,9 @@
 import { countOf, countText } from "../../properties/number-text.ts";
 import { type Markup, markup, type Part, trusted } from "../escape.ts";
 import { plainPage } from "../html-page.ts";
+import { listScript } from "../page-scripts.generated.ts";
 import { table } from "../panels/table.ts";
 import { badge } from "../panels/verdict-badge.ts";
-import { listScript } from "./list-script.ts";
-import { listScriptDigest } from "./list-script-digest.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
 /** What tells such a page from somebody's own file of the same name. */
@@ -48,8 +47,8 @@ export function storedPage({ name, entries }: StoredView): string {
 <p class="lede">Stored in <code>${name}</code>. <code>npx quorate stored</code> makes this page; runs that are stored later are added to it.</p>
 </header><p class="find" hidden><label for="find">Find</label><input id="find" type="search"><output id="found" for="find"></output></p>
 ${sections}${more > 0 && markup`<p class="note">${countOf(more, "older one")} not listed: <code>npx quorate stored</code> with a folder within this one lists what is there.</p>`}
-<script>${trusted(listScript)}</script>`,
-    `'${listScriptDigest}'`,
+<script>${trusted(listScript.text)}</script>`,
+    `'${listScript.digest}'`,
   ).markup;
 }
 

@@ -1,10 +1,7 @@
-import { createHash } from "node:crypto";
 import test from "ava";
-import { barriers, openBrowser, openPage } from "../browser/browser.test-helper.ts";
+import { barriers, openBrowser, openPage } from "../browser.test-helper.ts";
 import { sweepAnswer } from "./sweep-answer.ts";
 import { sweepPage } from "./sweep-page.ts";
-import { sweepScript } from "./sweep-script.ts";
-import { sweepScriptDigest } from "./sweep-script-digest.ts";
 import type { SeedResult, SweepView } from "./sweep-view.ts";
 
 /** One letter a seed, one text a scenario: h for "holds". */
@@ -64,15 +61,6 @@ for (const [letters, answer] of [
     t.is(sweepAnswer(sweepOf(...letters)), answer);
   });
 }
-
-test("the policy allows this script and no other, which fetches nothing", (t) => {
-  const digest = createHash("sha256").update(sweepScript).digest("base64");
-  t.is(sweepScriptDigest, `sha256-${digest}`, "after a change, copy the digest found here");
-  t.notRegex(
-    sweepScript,
-    /<\/|fetch|XMLHttp|import|localStorage|Date|setTimeout|innerHTML|https?:/,
-  );
-});
 
 test("pages of very many seeds stay small: a square is several of them then", (t) => {
   const alternating = "hb".repeat(100_000);

@@ -5,14 +5,13 @@ import { countOf, countText, instantText } from "../../properties/number-text.ts
 import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, markup, type Part, trusted } from "../escape.ts";
 import { plainPage } from "../html-page.ts";
+import { sweepScript } from "../page-scripts.generated.ts";
 import { evidenceList } from "../panels/evidence-list.ts";
 import { badge, capitalised, glyphOf } from "../panels/verdict-badge.ts";
 import { coverageSection } from "./coverage-section.ts";
 import { type GridSquare, gridShape, gridSquares } from "./grid-squares.ts";
 import { type GridRows, gridLegend, gridPlace, seedGrid } from "./seed-grid.ts";
 import { sweepAnswer, sweepCause } from "./sweep-answer.ts";
-import { sweepScript } from "./sweep-script.ts";
-import { sweepScriptDigest } from "./sweep-script-digest.ts";
 import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
 
 /** What tells such a page from somebody's own file of the same name. */
@@ -43,8 +42,8 @@ export function sweepPage(view: SweepView): string {
 </header>${patternSheet}${gridSection(view)}${failureSection(view)}${evidenceSection(view)}${view.coverage && coverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source">In the folder that this page was written to: <a href="results.jsonl">results.jsonl</a> has a line for every run. The same version, seeds and settings give this page again, byte for byte.</p></section>
-<script>${trusted(sweepScript)}</script>`,
-    `'${sweepScriptDigest}'`,
+<script>${trusted(sweepScript.text)}</script>`,
+    `'${sweepScript.digest}'`,
   ).markup;
 }
 

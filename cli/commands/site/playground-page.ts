@@ -1,10 +1,8 @@
-import { createHash } from "node:crypto";
 import { escapeScript, type Markup, markup, trusted } from "../../../reports/escape.ts";
-import { filmScript } from "../../../reports/film/film-script.ts";
 import { plainPage } from "../../../reports/html-page.ts";
+import { playerScript, playgroundScript } from "../../../reports/page-scripts.generated.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
-import { playgroundScript } from "./playground-script.ts";
 
 const style = `
 main{padding-top:20px}h1{font-size:22px}.asked{display:flex;flex-wrap:wrap;gap:10px 20px;align-items:center;margin:14px 0;font-size:13px}.asked label{display:flex;gap:8px;align-items:center}
@@ -14,7 +12,6 @@ main{padding-top:20px}h1{font-size:22px}.asked{display:flex;flex-wrap:wrap;gap:1
 
 /** One file: the simulator, and a page to ask it. @param worker what `scripts/bundle-playground.ts` makes */
 export function playgroundPage(scenarios: readonly ListedScenario[], worker: string): string {
-  const digest = createHash("sha256").update(playgroundScript).digest("base64");
   const groups = Object.entries(topics).map(([topic, title]) => optionsOf(title, scenarios, topic));
   return plainPage(
     "Quorate: playground",
@@ -23,10 +20,10 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
 <div class="asked"><label>scenario <select id="scenario">${groups}</select></label><label>seed <input id="seed" type="number" min="0" value="7"></label><button type="button" id="next">Next seed</button><label id="lease-part" hidden>leader's lease <input id="lease" type="range" min="0" max="7"><output id="lease-text"></output></label><button type="button" id="share">Copy address</button></div>
 <p class="small soft">Click a zone while the film runs: from that instant on it is cut off from the others for 4 s.</p><div id="cuts"></div>
 <p id="said" aria-live="polite"></p><div id="place"></div><p class="small soft" id="facts"></p>
-<script type="application/json" id="film-script">${trusted(escapeScript(filmScript))}</script>
+<script type="application/json" id="film-script">${trusted(escapeScript(playerScript.text))}</script>
 <script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
-<script>${trusted(playgroundScript)}</script>`,
-    `'sha256-${digest}' blob:; worker-src blob:`,
+<script>${trusted(playgroundScript.text)}</script>`,
+    `'${playgroundScript.digest}' blob:; worker-src blob:`,
   ).markup;
 }
 

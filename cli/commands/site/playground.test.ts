@@ -1,6 +1,6 @@
 import test from "ava";
 import { gzip } from "pako";
-import { openBrowser, openPage } from "../../../reports/browser/browser.test-helper.ts";
+import { openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import leaderCrash from "../../../scenarios/catalog/failover/leader-crash.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { bundlePlayground } from "../../../scripts/bundle-playground.ts";

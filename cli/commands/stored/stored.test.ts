@@ -2,7 +2,7 @@ import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "no
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { barriers, openBrowser, openPage } from "../../../reports/browser/browser.test-helper.ts";
+import { barriers, openBrowser, openPage } from "../../../reports/browser.test-helper.ts";
 import { desk } from "../../commands.test-helper.ts";
 
 const released = (name: string): string =>

@@ -1,14 +1,14 @@
 /** Pages of real runs in a real browser: what people see first, and whether everybody can. */
 
 import test from "ava";
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
-import minorityCut from "../../scenarios/catalog/partitions/network-partition.ts";
-import { runScenario } from "../../scenarios/engine/run.ts";
-import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { leastRun } from "../../scenarios/engine/shrinking/least-run.ts";
-import { renderReport } from "../page.ts";
-import { sampleOutage } from "../sample-recording.ts";
+import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
+import minorityCut from "../scenarios/catalog/partitions/network-partition.ts";
+import { runScenario } from "../scenarios/engine/run.ts";
+import type { Scenario } from "../scenarios/engine/scenario.ts";
+import { leastRun } from "../scenarios/engine/shrinking/least-run.ts";
 import { barriers, openBrowser, openPage } from "./browser.test-helper.ts";
+import { renderReport } from "./page.ts";
+import { sampleOutage } from "./sample-recording.ts";
 
 function pageOf(scenario: Scenario, changes: Readonly<Record<string, string>> = {}): string {
   const { recording } = runScenario(scenario, { seed: 7, changes, mode: "fast", record: true });

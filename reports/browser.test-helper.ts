@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { ExecutionContext } from "ava";
 import axe from "axe-core";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
-import { findChromium } from "../../scripts/requirements.js";
+import { findChromium } from "../scripts/requirements.js";
 
 /** For tests that are tagged `[needs chromium]`. */
 export async function openBrowser(t: ExecutionContext): Promise<Browser> {

@@ -1,0 +1,52 @@
+/** DOM helpers for the page scripts. */
+
+export const selectAll = <Found extends Element = HTMLElement>(
+  selector: string,
+  root: ParentNode = document,
+): Found[] => [...root.querySelectorAll<Found>(selector)];
+
+/** Returns an element that the page is known to contain. */
+export const getById = <Found extends Element = HTMLElement>(id: string): Found =>
+  document.getElementById(id) as Element as Found;
+
+export const readJson = <Value>(id: string): Value => JSON.parse(getById(id).textContent);
+
+export const findEnclosing = <Found extends Element = HTMLElement>(
+  event: Event,
+  selector: string,
+): Found | null => (event.target instanceof Element ? event.target.closest<Found>(selector) : null);
+
+export function setAttributes(
+  element: Element,
+  attributes: Readonly<Record<string, string | number>>,
+): void {
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+}
+
+export function appendSvg(
+  parent: Element,
+  tag: string,
+  attributes: Readonly<Record<string, string | number>>,
+): Element {
+  const element = document.createElementNS(parent.namespaceURI, tag);
+  setAttributes(element, attributes);
+  return parent.appendChild(element);
+}
+
+export const splitWords = (text: string): string[] =>
+  text.toLowerCase().split(/\s+/).filter(Boolean);
+
+/** Each button copies the element that its `data-copy` names, or selects it if the clipboard is unavailable. */
+export function enableCopyButtons(): void {
+  for (const button of selectAll("button[data-copy]")) {
+    button.hidden = false;
+    button.addEventListener("click", () => {
+      const code = getById(button.dataset.copy!);
+      const select = (): void => getSelection()?.selectAllChildren(code);
+      if (!navigator.clipboard) return select();
+      navigator.clipboard.writeText(code.textContent).then(() => {
+        button.textContent = "Copied";
+      }, select);
+    });
+  }
+}

@@ -1,0 +1,170 @@
+/** Lets the reader of a sweep's page select a seed, in the grid or in the form, and shows the command that replays it. */
+
+import { enableCopyButtons, getById, readJson, setAttributes } from "./dom.ts";
+
+/** A cell's example seed, the runs with that result, all its runs, indexes into `failures`, and a link to a report. */
+type CellDetails = readonly [
+  seed: number,
+  count: number,
+  runs: number,
+  failed: readonly number[],
+  page?: string,
+];
+
+interface SweepData {
+  readonly scenarios: readonly {
+    readonly name: string;
+    /** One key of `results` per cell. */
+    readonly cells: string;
+    readonly more: Readonly<Record<number, CellDetails>>;
+    /** The replay command, before and after the seed. */
+    readonly replay: readonly [string, string];
+  }[];
+  readonly failures: readonly string[];
+  readonly seeds: readonly [first: number, last: number];
+  /** Seeds per cell. */
+  readonly per: number;
+  /** The layout of the grid, in SVG units. */
+  readonly place: {
+    readonly left: number;
+    readonly step: number;
+    readonly columns: number;
+    readonly tops: readonly number[];
+  };
+}
+
+interface CellPosition {
+  readonly scenario: number;
+  readonly index: number;
+}
+
+const results = {
+  h: { name: "holds", symbol: "✔ ", text: "every check held" },
+  b: { name: "broken", symbol: "✖ ", text: "failed" },
+  u: { name: "unknown", symbol: "? ", text: "could not be checked" },
+  c: { name: "crash", symbol: "✖ ", text: "threw an exception" },
+  "-": { name: "none", symbol: "", text: "not run" },
+} as const;
+
+const { scenarios, failures, seeds, per, place } = readJson<SweepData>("sweep");
+const { left, step, columns, tops } = place;
+const grid = getById<SVGSVGElement>("grid");
+const form = getById<HTMLFormElement>("choice");
+const scenarioField = form.elements.namedItem("scenario") as HTMLSelectElement;
+const seedField = form.elements.namedItem("seed") as HTMLInputElement;
+let selected: CellPosition = { scenario: 0, index: 0 };
+
+const readResult = ({ scenario, index }: CellPosition) =>
+  results[scenarios[scenario]!.cells[index] as keyof typeof results];
+
+function describeCell(position: CellPosition): {
+  seed: number;
+  text: string;
+  page: string | undefined;
+} {
+  const first = seeds[0] + position.index * per;
+  const last = Math.min(seeds[1], first + per - 1);
+  const size = last - first + 1;
+  const [seed, count, runs, failed, page] = scenarios[position.scenario]!.more[position.index] ?? [
+    first,
+    size,
+    size,
+    [],
+  ];
+  const { name, text } = readResult(position);
+  const reason = failed.length === 0 ? "" : `: ${failed.map((each) => failures[each]).join("; ")}`;
+  if (first === last)
+    return {
+      seed,
+      page,
+      text: `seed ${seed} ${name === "holds" ? `holds: ${text}` : text + reason}`,
+    };
+  const outcome =
+    name === "holds" || name === "none"
+      ? text
+      : `${count} of ${runs} ${text}; the first is ${seed}${reason}`;
+  return { seed, page, text: `seeds ${first} to ${last}: ${outcome}` };
+}
+
+function select(position: CellPosition, updatesUrl: boolean): void {
+  selected = position;
+  const { scenario, index } = position;
+  const { seed, text, page } = describeCell(position);
+  const { name, replay } = scenarios[scenario]!;
+  const result = readResult(position);
+  setAttributes(getById("ring"), {
+    x: left + (index % columns) * step - 1.5,
+    y: tops[scenario]! + Math.floor(index / columns) * step - 0.75,
+    visibility: "visible",
+  });
+  scenarioField.value = String(scenario);
+  seedField.value = String(seed);
+  getById("said").className = result.name;
+  getById("said").textContent = result.symbol + (scenarios.length > 1 ? `${name}, ` : "") + text;
+  getById("replay").textContent = replay[0] + seed + replay[1];
+  getById("page").hidden = !page;
+  if (page) getById<HTMLAnchorElement>("page").href = page;
+  const query = new URLSearchParams({
+    ...(scenarios.length > 1 && { scenario: name }),
+    seed: String(seed),
+  });
+  if (updatesUrl) history.replaceState(null, "", `#${query}`);
+}
+
+const findCellIndex = (seed: number): number =>
+  Math.floor((Math.min(seeds[1], Math.max(seeds[0], seed)) - seeds[0]) / per);
+
+grid.addEventListener("click", (event) => {
+  const box = grid.getBoundingClientRect();
+  const scale = grid.viewBox.baseVal.width / box.width;
+  const x = (event.clientX - box.left) * scale;
+  const y = (event.clientY - box.top) * scale;
+  const scenario = scenarios.findLastIndex((_, each) => tops[each]! <= y);
+  if (scenario < 0 || x < left || x >= left + columns * step) return;
+  const index = Math.floor((y - tops[scenario]!) / step) * columns + Math.floor((x - left) / step);
+  if (index < scenarios[scenario]!.cells.length) select({ scenario, index }, true);
+});
+
+const failedCells = scenarios
+  .flatMap(({ cells }, scenario) => [...cells].map((_, index) => ({ scenario, index })))
+  .filter((cell) => !["holds", "none"].includes(readResult(cell).name));
+const compareWithSelected = ({ scenario, index }: CellPosition): number =>
+  scenario - selected.scenario || index - selected.index;
+
+for (const [id, findCell] of [
+  [
+    "earlier",
+    () => failedCells.findLast((cell) => compareWithSelected(cell) < 0) ?? failedCells.at(-1),
+  ],
+  ["later", () => failedCells.find((cell) => compareWithSelected(cell) > 0) ?? failedCells[0]],
+] as const) {
+  getById(id).hidden = failedCells.length === 0;
+  getById(id).addEventListener("click", () => select(findCell()!, true));
+}
+
+form.hidden = false;
+form.addEventListener("submit", (event) => event.preventDefault());
+form.addEventListener("input", () => {
+  const seed = seedField.valueAsNumber;
+  if (!Number.isNaN(seed))
+    select({ scenario: Number(scenarioField.value), index: findCellIndex(seed) }, true);
+});
+enableCopyButtons();
+
+/** Handles #seed=211 and #scenario=leader-crash&seed=211. Returns whether the URL names a seed. */
+function followLink(): boolean {
+  const query = new URLSearchParams(location.hash.slice(1));
+  const scenario = Math.max(
+    0,
+    scenarios.findIndex(({ name }) => name === query.get("scenario")),
+  );
+  const seed = Number(query.get("seed"));
+  if (query.has("seed") && Number.isSafeInteger(seed))
+    select({ scenario, index: findCellIndex(seed) }, false);
+  return query.has("seed");
+}
+addEventListener("hashchange", () => {
+  if (followLink()) grid.scrollIntoView({ block: "nearest" });
+});
+const firstBroken = failedCells.find((cell) => readResult(cell).name !== "unknown");
+if (!followLink()) select(firstBroken ?? failedCells[0] ?? selected, false);

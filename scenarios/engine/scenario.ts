@@ -104,6 +104,8 @@ export interface Scenario {
   >;
   /** Servers in an order of urgency drawn from the seed, which changes this many times less one. */
   readonly priorities?: number;
+  /** Set by a guided search: how many of `faults` it chose. They count as random faults. */
+  readonly guidedFaults?: number;
   /** The load lasts this long; then faults end, machines restart, and the world comes to rest. */
   readonly duration: Duration;
   /** Rest before the final reads. Default 10 s. */

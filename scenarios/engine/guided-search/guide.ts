@@ -82,6 +82,7 @@ export function underFaults(scenario: Scenario, faults: readonly FaultSpec[]): S
   const { swarm: _, priorities: __, ...rest } = withRandomFaults(scenario);
   return {
     ...rest,
+    guidedFaults: faults.length,
     faults: [...scenario.faults, ...faults],
     cases: rest.cases.map((chosen) =>
       chosen.faults === undefined ? chosen : { ...chosen, faults: [...chosen.faults, ...faults] },

@@ -66,7 +66,8 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
       : (chosen.duration ?? scenario.duration);
   const { clientSettings: settings, system } = changes;
   const timing = systemTiming(system);
-  const wantsRandomFaults = scenario.swarm !== undefined || scenario.priorities !== undefined;
+  const wantsRandomFaults =
+    (scenario.swarm ?? scenario.priorities ?? scenario.guidedFaults) !== undefined;
   // The scenario's settle time was chosen for its own faults. Others may need the full recovery time.
   const minSettle = wantsRandomFaults && chosen.modified?.faults ? timing.recovery : 0;
   const auditAt = (duration + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
@@ -102,7 +103,7 @@ export function assemble(scenario: Scenario, chosen: Case, changes: Changes): As
     network: networkOf(topology),
     draws: scenario.draws,
     schedule,
-    ...(wantsRandomFaults && { randomFaults: drawn.length }),
+    ...(wantsRandomFaults && { randomFaults: drawn.length + (scenario.guidedFaults ?? 0) }),
     faults: schedule.map(faultOf),
     phases,
   };

@@ -1,4 +1,4 @@
-/** What `import ... from "quorate/aws"` gives: your own code on a simulated DynamoDB. */
+/** The entry point `quorate/aws`: runs your own AWS SDK code against a simulated DynamoDB. */
 
 export { everySeedPasses, FailedSeed, type SeedsOptions } from "../aws/clock/every-seed-passes.ts";
 export type { Clock, Program, World } from "../aws/clock/run-program.ts";

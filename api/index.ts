@@ -1,11 +1,105 @@
-/**
- * What `import ... from "quorate"` gives: to write a scenario, to generate one, to run it, to make a
- * property of it, and to write a protocol. Everything else is at its own path: "quorate/scenarios/leader-crash",
- * "quorate/properties/histories/linearizable", "quorate/sim/faults/crash".
- */
+/** The entry point `quorate`. docs/api.md is generated from this file and its section comments. */
+
+// Scenarios
+
+export {
+  breaks,
+  type Case,
+  type Expectation,
+  holds,
+  reached,
+  type Scenario,
+  type ScenarioInput,
+  scenario,
+  type Tenant,
+  type Topology,
+} from "../scenarios/engine/scenario.ts";
+export { type Duration, minutes, ms, seconds, us } from "../sim/kernel/time.ts";
+export { region } from "../sim/systems/dynamodb/hardware.ts";
+
+// Databases
+
+export { cassandra } from "../scenarios/systems/cassandra.ts";
+export { dynamo } from "../scenarios/systems/dynamo.ts";
+export { dynamodb, fleet } from "../scenarios/systems/dynamodb.ts";
+export { mongodb } from "../scenarios/systems/mongodb.ts";
+export { relational } from "../scenarios/systems/relational.ts";
+
+// Workloads
+
+export { poisson, workers } from "../sim/client/workload/arrivals.ts";
+export { hotSpot, sequential, uniformKeys, zipf } from "../sim/client/workload/keys.ts";
+export { preset } from "../sim/client/workload/presets.ts";
+export { closedLoop, openLoop, type Workload } from "../sim/client/workload/workload.ts";
+
+// Faults
+
+export { type Bridge, bridge } from "../sim/faults/bridge.ts";
+export { type ClockDrift, clockDrift } from "../sim/faults/clock-drift.ts";
+export { type ClockJump, clockJump } from "../sim/faults/clock-jump.ts";
+export { type ClockOffset, clockOffset } from "../sim/faults/clock-offset.ts";
+export { type Clog, clog } from "../sim/faults/clog.ts";
+export { type Crash, crash } from "../sim/faults/crash.ts";
+export { type Cut, cut } from "../sim/faults/cut.ts";
+export { type Duplication, duplication } from "../sim/faults/duplication.ts";
+export { type LostUnsyncedWrites, lostUnsyncedWrites } from "../sim/faults/lost-unsynced-writes.ts";
+export { type OneWayCut, oneWayCut } from "../sim/faults/one-way-cut.ts";
+export { type PacketLoss, packetLoss } from "../sim/faults/packet-loss.ts";
+export { type Pause, pause } from "../sim/faults/pause.ts";
+export { type Reordering, reordering } from "../sim/faults/reordering.ts";
+export { type Restart, restart } from "../sim/faults/restart.ts";
+export type { FaultSpec } from "../sim/faults/schedule.ts";
+export { type SlowDisk, slowDisk } from "../sim/faults/slow-disk.ts";
+export { type SlowLink, slowLink } from "../sim/faults/slow-link.ts";
+export { type TornWrite, tornWrite } from "../sim/faults/torn-write.ts";
+export { type Wipe, wipe } from "../sim/faults/wipe.ts";
+export { type ZoneOutage, zoneOutage } from "../sim/faults/zone-outage.ts";
+
+// Checks
 
 export { replicasConverge } from "../properties/dynamodb/finals/replicas-converge.ts";
+export { acknowledgedWritesSurvive } from "../properties/histories/acknowledged-writes-survive.ts";
+export { allServed } from "../properties/histories/all-served.ts";
+export { answeredWithin } from "../properties/histories/answered-within.ts";
+export { linearizable } from "../properties/histories/linearizable.ts";
+export { noLostUpdates } from "../properties/histories/no-lost-updates.ts";
+export { noStaleReads } from "../properties/histories/no-stale-reads.ts";
+export { outageAtMost } from "../properties/histories/outage-at-most.ts";
+export { queriesAgree } from "../properties/histories/queries-agree.ts";
+export { recoversAfterHealing } from "../properties/histories/recovers-after-healing.ts";
+export { transactionsSerializable } from "../properties/histories/transactions-serializable.ts";
+export { writesResume } from "../properties/histories/writes-resume.ts";
+export type {
+  FinalProperty,
+  HistoryProperty,
+  Invariant,
+  Property,
+} from "../properties/property.ts";
+
+// Running and testing
+
 export type { SearchEvidence } from "../properties/evidence.ts";
+export type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
+export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
+export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
+export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
+export { BrokenPromise } from "../scenarios/engine/testing/broken-promise.ts";
+export {
+  everyScenarioHolds,
+  type GeneratedOptions,
+} from "../scenarios/engine/testing/every-scenario-holds.ts";
+export { everySeedHolds, type SeedOptions } from "../scenarios/engine/testing/every-seed-holds.ts";
+export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simulate.ts";
+
+// Comparisons and reports
+
+export type { ComparedSystem, Comparison } from "../properties/comparison-result.ts";
+export { renderComparison } from "../reports/comparison/page.ts";
+export { renderReport } from "../reports/page.ts";
+export { type CompareOptions, type Contender, compare } from "../scenarios/comparison/compare.ts";
+
+// Generators for fast-check
+
 export type { ScheduleOptions } from "../properties/generators/fault-schedule.ts";
 export { faultSchedules } from "../properties/generators/fault-schedules.ts";
 export {
@@ -22,17 +116,24 @@ export {
   writtenWorkload,
   writtenWorkloads,
 } from "../properties/generators/workloads.ts";
+export {
+  generatedScenarios,
+  type LoadPlace,
+  type ScenarioOptions,
+} from "../scenarios/engine/testing/generated-scenarios.ts";
+export {
+  type RandomFaultOptions as HardshipOptions,
+  type RandomFaultOptions,
+  randomFaults,
+  randomFaults as hardships,
+} from "../scenarios/engine/testing/random-faults.ts";
+export { type TopologyOptions, topologies } from "../scenarios/engine/testing/topologies.ts";
+export type { Call } from "../sim/client/call.ts";
+export type { WrittenRequest } from "../sim/client/request-log/written-log.ts";
+
+// Your own protocol
+
 export type { Guarantee, RunConditions } from "../properties/guarantee.ts";
-export { acknowledgedWritesSurvive } from "../properties/histories/acknowledged-writes-survive.ts";
-export { linearizable } from "../properties/histories/linearizable.ts";
-export { recoversAfterHealing } from "../properties/histories/recovers-after-healing.ts";
-export type {
-  FinalProperty,
-  HistoryProperty,
-  Invariant,
-  Property,
-} from "../properties/property.ts";
-export type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
 export {
   type CommitReader,
   type CommittedWrite,
@@ -42,65 +143,18 @@ export {
   underTest,
 } from "../properties/system-checks.ts";
 export type { Timing } from "../properties/timing.ts";
-export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
-export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
-export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
-// To write a scenario.
-export {
-  breaks,
-  type Case,
-  type Expectation,
-  holds,
-  reached,
-  type Scenario,
-  scenario,
-  type Tenant,
-  type Topology,
-} from "../scenarios/engine/scenario.ts";
-// To run a scenario, and to make a property of it.
-export { BrokenPromise } from "../scenarios/engine/testing/broken-promise.ts";
 export {
   type ConformanceOptions,
   type ConformanceResult,
   conformanceOf,
 } from "../scenarios/engine/testing/conformance.ts";
-export {
-  everyScenarioHolds,
-  type GeneratedOptions,
-} from "../scenarios/engine/testing/every-scenario-holds.ts";
-export { everySeedHolds, type SeedOptions } from "../scenarios/engine/testing/every-seed-holds.ts";
-// To generate: fast-check arbitraries.
-export {
-  generatedScenarios,
-  type LoadPlace,
-  type ScenarioOptions,
-} from "../scenarios/engine/testing/generated-scenarios.ts";
 export { type Protocol, protocol } from "../scenarios/engine/testing/protocol.ts";
-export {
-  /** @deprecated The name is `RandomFaultOptions`. */
-  type RandomFaultOptions as HardshipOptions,
-  type RandomFaultOptions,
-  randomFaults,
-  /** @deprecated The name is `randomFaults`. */
-  randomFaults as hardships,
-} from "../scenarios/engine/testing/random-faults.ts";
-export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simulate.ts";
-export { type TopologyOptions, topologies } from "../scenarios/engine/testing/topologies.ts";
-export { dynamodb, fleet } from "../scenarios/systems/dynamodb.ts";
-export type { Call } from "../sim/client/call.ts";
 export type { Driver } from "../sim/client/driver.ts";
 export type { Request, RequestId, Response } from "../sim/client/operation.ts";
-export type { WrittenRequest } from "../sim/client/request-log/written-log.ts";
-export { poisson } from "../sim/client/workload/arrivals.ts";
-export { uniformKeys, zipf } from "../sim/client/workload/keys.ts";
-export { closedLoop, openLoop, type Workload } from "../sim/client/workload/workload.ts";
-export type { FaultSpec } from "../sim/faults/schedule.ts";
 export type { Observer, Step, World } from "../sim/kernel/observer.ts";
 export type { Address, Effects, Event, Role, Survived } from "../sim/kernel/role.ts";
 export type { Deployment, Plan, PostureNow, System, Zone } from "../sim/kernel/system.ts";
-export { type Duration, ms, seconds, us } from "../sim/kernel/time.ts";
 export { place } from "../sim/kernel/topology.ts";
 export { carryOut, emptyStore, type ItemStore } from "../sim/parts/item-store.ts";
 export { meteredAnswer as answer } from "../sim/parts/metered-answer.ts";
 export { count, duration, onOff, share } from "../sim/parts/setting.ts";
-export { region } from "../sim/systems/dynamodb/hardware.ts";

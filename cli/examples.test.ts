@@ -40,12 +40,12 @@ for (const page of [
   "command-line",
   "my-table",
   "comparison",
-  "films",
+  "animations",
   "sweeps",
   "fuzzing",
   "shrinking",
   "histories",
-  "mistakes",
+  "injected-bugs",
 ]) {
   test(`what docs/${page}.md shows is what comes out [long]`, (t) =>
     checkExamples(t, readPage(page)));

@@ -1,4 +1,5 @@
 import { CommanderError } from "commander";
+import { resolveScenarioAlias } from "../scenarios/catalog/aliases.ts";
 import { listedScenarios } from "./catalog/scenario-index.ts";
 import { ownMistake } from "./catalog/user-scenario/mistake.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
@@ -46,7 +47,6 @@ async function dispatch(words: readonly string[], io: Io): Promise<ExitCode> {
   )
     .usage("<command> [options]")
     .version(versionFor(words), "-V, --version", "show the version")
-    .helpCommand("help [command]", "show the help of a command")
     .addHelpText(
       "after",
       "\n`quorate SCENARIO` is short for `quorate run SCENARIO`; `quorate list` shows all scenarios.",
@@ -60,7 +60,7 @@ async function dispatch(words: readonly string[], io: Io): Promise<ExitCode> {
     );
   const asked = await withCommand(words, io);
   const chosen = asked[0] === "help" ? asked[1] : asked[0];
-  for (const { name, summary, load } of commands) {
+  for (const { name, group, summary, load } of commands) {
     // Only what was asked for is loaded: the others are a line of the help.
     const added =
       name === chosen
@@ -68,8 +68,11 @@ async function dispatch(words: readonly string[], io: Io): Promise<ExitCode> {
             code = given;
           })
         : command(io, name, summary);
-    program.addCommand(added);
+    program.addCommand(added.helpGroup(`${group}:`));
   }
+  program
+    .commandsGroup("Other commands:")
+    .helpCommand("help [command]", "show the help of a command");
   await program.parseAsync(asked, { from: "user" });
   return code;
 }
@@ -90,7 +93,7 @@ async function withCommand(words: readonly string[], io: Io): Promise<readonly s
   if (first.startsWith("-") || names.includes(first)) return words;
   if (isFile(first)) return ["run", ...words];
   const scenarios = (await listedScenarios(io)).map((each) => each.name);
-  if (scenarios.includes(first)) return ["run", ...words];
+  if (scenarios.includes(resolveScenarioAlias(first))) return ["run", ...words];
   throw new UsageError(
     `unknown command or scenario "${first}"${didYouMean(first, [...names, ...scenarios])}`,
   );

@@ -85,7 +85,7 @@ test.serial("the table of bugs is the one that was counted", (t) => {
     .slice(1)
     .map((line) => line.split("\t"))
     .map(([bug, caughtBy, count = ""]) => `| ${bug} | ${caughtBy} | ${count.split(" ")[0]} |`);
-  hold(t, "docs/mistakes.md", "| bug | caught by | seeds |", rows);
+  hold(t, "docs/injected-bugs.md", "| bug | caught by | seeds |", rows);
 });
 
 test.serial(

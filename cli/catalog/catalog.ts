@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { basename, extname } from "node:path";
-import { scenarioAliases } from "../../scenarios/catalog/aliases.ts";
+import { resolveScenarioAlias } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Io } from "../io.ts";
@@ -37,7 +37,7 @@ export async function findScenario(
     return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
   }
   if (isFile(name) && io.directory !== undefined) return loadOwn(io.directory, name);
-  const currentName = scenarioAliases.get(name) ?? name;
+  const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
   const scenario = file && (await load(file, currentName));
   // An alias stays the run's name, because output folders, JSON fields and config hashes contain it.

@@ -38,3 +38,6 @@ export const scenarioAliases: ReadonlyMap<string, string> = new Map([
   ["the-only-knob-is-the-read", "read-consistency-options"],
   ["thinking-inside-a-transaction", "long-running-transactions"],
 ]);
+
+/** Returns the current name of a scenario. A name that is no alias is returned unchanged. */
+export const resolveScenarioAlias = (name: string): string => scenarioAliases.get(name) ?? name;

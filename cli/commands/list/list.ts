@@ -1,4 +1,5 @@
 import { countOf } from "../../../properties/number-text.ts";
+import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
 import { type Topic, topics } from "../../../scenarios/catalog/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
@@ -79,7 +80,9 @@ function about(
   scenarios: readonly ListedScenario[],
   words: readonly string[],
 ): readonly ListedScenario[] {
-  const named = scenarios.filter(({ name }) => words.length === 1 && name === words[0]);
+  const named = scenarios.filter(
+    ({ name }) => words.length === 1 && name === resolveScenarioAlias(words[0]!),
+  );
   if (named.length > 0) return named;
   const found = scenarios.filter((scenario) => {
     const text = textOf(scenario);

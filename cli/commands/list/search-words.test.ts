@@ -25,6 +25,12 @@ const typed: readonly (readonly [words: string, scenario: string])[] = [
   ["idempotency", "money-moves-once"],
   ["hot partition", "hot-partition"],
   ["GSI lag", "index-lag"],
+  ["hot key", "hot-partition"],
+  ["split brain", "network-partition"],
+  ["split brain", "one-leader-at-a-time"],
+  ["network partition", "network-partition"],
+  ["network partition", "cassandra-network-partition"],
+  ["minority-cut", "network-partition"],
 ];
 
 test("scenarios are found by the words that people type [long]", async (t) => {

@@ -3,6 +3,7 @@ const sameWords: readonly (readonly string[])[] = [
   ["gsi", "global index", "global secondary index", "secondary index"],
   ["lsi", "local index", "local secondary index", "index in the table's own partitions"],
   ["throttl", "refused", "limit of", "partition's limit", "than was bought", "its previous peak"],
+  ["hot key", "hot partition", "hot item", "hot spot", "skewed"],
   ["failover", "fail-over", "fail over", "who takes over", "leader dies", "leaders die"],
   ["stale", "staleness", "eventually consistent", "older value", "eventual", "how far is"],
   ["consistency", "consistent", "linearizable", "stale", "strong read"],

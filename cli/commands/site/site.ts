@@ -13,6 +13,7 @@ import {
   type SiteBug,
   type SitePage,
 } from "../../../reports/site/site-page.ts";
+import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { findScenario } from "../../catalog/catalog.ts";
@@ -58,7 +59,10 @@ export const siteCommand: CommandFile = (io, done) =>
     .action(async (names: readonly string[], { out, seed: text, compare }: Flags) => {
       const seed = parseSeed(text, "--seed");
       const all = await listedScenarios(io);
-      const chosen = names.length === 0 ? all : names.map((name) => chosenOf(all, name));
+      const chosen =
+        names.length === 0
+          ? all
+          : names.map((name) => ({ ...chosenOf(all, resolveScenarioAlias(name)), name }));
       const folder = resolve(io.directory, out);
       mkdirSync(folder, { recursive: true });
       const compared = chosen.filter(({ comparable }) => compare === true && comparable);

@@ -4,7 +4,7 @@ import { guidedByCoverage } from "./guided-search.ts";
 import { withBug } from "./injected-bug.ts";
 import { type SeedRunner, seedBySeed } from "./search.ts";
 
-// Not on all seeds: over many searches it takes half as many runs (docs/mistakes.md).
+// Not on all seeds: over many searches it takes half as many runs (docs/injected-bugs.md).
 const seeds = Array.from({ length: 12 }, (_, index) => 100_001 + index);
 const findsIn = (run: SeedRunner): boolean => seeds.some((seed) => run(seed).broken.length > 0);
 

@@ -4,7 +4,7 @@
  */
 
 import { parseArgs } from "node:util";
-import { didYouMean } from "../cli/nearest.ts";
+import { didYouMean } from "../sim/parts/nearest.ts";
 import { paintFor, widthOf } from "../cli/terminal/terminal.ts";
 import type { Benchmark, Figure } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";

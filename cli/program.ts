@@ -6,7 +6,7 @@ import { command, examples } from "./command.ts";
 import { commands } from "./commands.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
-import { didYouMean } from "./nearest.ts";
+import { didYouMean } from "../sim/parts/nearest.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
 import { isSystemError, systemReason, UsageError } from "./usage-error.ts";

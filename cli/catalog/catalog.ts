@@ -4,7 +4,7 @@ import { scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Io } from "../io.ts";
-import { nearest } from "../nearest.ts";
+import { nearest } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 import { loadOwn } from "./user-scenario/load.ts";
 import { isFile } from "./user-scenario/path.ts";

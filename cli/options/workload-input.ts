@@ -5,7 +5,7 @@ import type { ColumnTaken, RecordedLog } from "../../sim/client/request-log/reco
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { Io } from "../io.ts";
-import { didYouMean } from "../nearest.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
 import { type FileKind, kindOf } from "../reading/file-kind.ts";
 import { metricsAsLog } from "../reading/metrics/metrics-as-log.ts";
 import { looksLikeMetrics, readMetrics } from "../reading/metrics/metrics-file.ts";

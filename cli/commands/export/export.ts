@@ -5,7 +5,7 @@ import { recognised } from "../../../properties/stored/recognised.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { shown } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";

@@ -8,7 +8,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { checkChanges, collect, parseChanges } from "../../options/settings.ts";
 import { OwnCrash } from "../../own-crash.ts";

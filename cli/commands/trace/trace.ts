@@ -7,7 +7,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { type SdkFlag, sdkOption } from "../../options/sdk-flag.ts";
 import { collect } from "../../options/settings.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";

@@ -8,7 +8,7 @@ import { type Parameters, validate } from "../../../scenarios/validation/validat
 import { type CommandFile, command, examples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { progressOn } from "../../terminal/progress.ts";
 import { type Paint, paintFor, widthOf } from "../../terminal/terminal.ts";

@@ -1171,7 +1171,7 @@ scenarios/counts-that-are-too-high:
 scenarios/described/dynamodb-table:
   scenarios/inputs/tables/dynamodb-table.ts: askersOf, attributesOf, changesOf, placesOf, readersOf, tableSpecOf
 scenarios/described/table:
-  scenarios/inputs/tables/table.ts: type DescribedCapacity, type DescribedIndex, type DescribedReader, type DescribedScaling, type DescribedTable, type DescribedUpdate, type StreamView
+  scenarios/engine/described-table.ts: type DescribedCapacity, type DescribedIndex, type DescribedReader, type DescribedScaling, type DescribedTable, type DescribedUpdate, type StreamView
 scenarios/dns-outage-of-2025:
   scenarios/catalog/operations/dns-outage-of-2025.ts: default
 scenarios/election-keeps-committed-writes:

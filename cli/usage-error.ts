@@ -1,3 +1,4 @@
+import { InputError } from "../scenarios/inputs/parsing.ts";
 import { printable } from "./terminal/printable.ts";
 
 /**
@@ -8,6 +9,15 @@ export class UsageError extends Error {
   constructor(message: string) {
     super(printable(message));
     this.name = "UsageError";
+  }
+}
+
+/** Calls a library parser, and reports its `InputError` as a usage error. */
+export function withUsageErrors<Result>(parse: () => Result): Result {
+  try {
+    return parse();
+  } catch (error) {
+    throw error instanceof InputError ? new UsageError(error.message) : error;
   }
 }
 

@@ -1,5 +1,6 @@
 /** Tables that are there when a Region opens, as `CreateTable` takes them. */
 
+import type { Part } from "../../scenarios/inputs/parsing.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import { type Account, atOnce, newAccount } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
@@ -35,8 +36,6 @@ export async function layOut(tables: readonly object[], began: number): Promise<
   }
   return { account: { ...newAccount(), tables: made.tables }, specs: [...specs.values()] };
 }
-
-type Part = Readonly<Record<string, unknown>>;
 
 /** Also what `DescribeTable` answers, and what a template has, as a request. */
 function asRequest(table: object): Part {

@@ -9,7 +9,7 @@ import {
 import { underToldLoad } from "../../scenarios/engine/overrides/workload-overrides.ts";
 import { mapScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
-import type { GivenTable } from "../reading/tables/stored-table.ts";
+import type { GivenTable } from "../run-store/stored-table.ts";
 import type { Asked } from "../run-store/replay-command.ts";
 import { UsageError } from "../usage-error.ts";
 import { type TableQuantities, withQuantities } from "./workload/table-quantities.ts";

@@ -3,6 +3,7 @@
  * of each schema is the noun phrase for what was expected: "a whole number".
  */
 
+import { isObject } from "../../scenarios/inputs/parsing.ts";
 import * as v from "valibot";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
@@ -19,15 +20,6 @@ export function partsOf<Schema extends v.GenericSchema>(
   const { success, output, issues } = v.safeParse(schema, data, { abortEarly: true });
   if (success) return output;
   throw new UsageError(`${where} is damaged: ${inWords(issues[0])}`);
-}
-
-/** Undefined for a text that is no JSON. */
-export function jsonIn(content: string): unknown {
-  try {
-    return JSON.parse(content);
-  } catch {
-    return undefined;
-  }
 }
 
 /** @throws UsageError for a text that is no JSON, or only the beginning of some */
@@ -106,5 +98,3 @@ const expectedIn =
     return typeof expected === "string" ? expected : "an object";
   };
 
-export const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);

@@ -7,21 +7,9 @@ import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
 import type { LoadTexts } from "../options/workload/told-load.ts";
-import {
-  between,
-  count,
-  isObject,
-  listOf,
-  oneOfThese,
-  onlyOf,
-  parseJson,
-  partsOf,
-  positive,
-  text,
-  texts,
-  wholeFrom,
-} from "../reading/stored-parts.ts";
-import { type GivenTable, givenTable } from "../reading/tables/stored-table.ts";
+import { between, count, listOf, oneOfThese, onlyOf, parseJson, partsOf, positive, text, texts, wholeFrom } from "../reading/stored-parts.ts";
+import { isObject } from "../../scenarios/inputs/parsing.ts";
+import { type GivenTable, givenTable } from "./stored-table.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** The load a run read from a file, or the name of one that comes with quorate. */

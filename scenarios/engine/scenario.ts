@@ -12,7 +12,7 @@ import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System, Zone } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Topic } from "../catalog/topics.ts";
-import type { DescribedTable } from "../inputs/tables/table.ts";
+import type { DescribedTable } from "./described-table.ts";
 import type { Answer, Figures } from "./runner/answer.ts";
 
 export interface Topology {

@@ -1,6 +1,6 @@
 /** What DynamoDB offers against what a load suffered, as flags that the same run is tried with. */
 
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import type { LoadTexts } from "../../options/workload/told-load.ts";
 
 export interface Cure {

@@ -1,5 +1,5 @@
 import { linesIn } from "../../../sim/parts/lines.ts";
-import { isObject, jsonIn } from "../../reading/stored-parts.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { textPieces } from "../../reading/text-file.ts";
 import { historyLines } from "../../run-store/history-lines.ts";
 import type { CasePair } from "./case-pairs.ts";

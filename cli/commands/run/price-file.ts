@@ -5,7 +5,8 @@ import type { RegionalPrices } from "../../../properties/bills.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
 import type { Io } from "../../io.ts";
 import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
-import { isObject, parseJson } from "../../reading/stored-parts.ts";
+import { parseJson } from "../../reading/stored-parts.ts";
+import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { readText } from "../../reading/text-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 

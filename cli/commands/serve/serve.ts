@@ -15,7 +15,7 @@ import { chosenFaults } from "../../options/chosen-faults.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { parseJson } from "../../reading/stored-parts.ts";
-import { readTableShapes } from "../../reading/tables/read-table.ts";
+import { readTableShapes } from "../../reading/read-table.ts";
 import { readText } from "../../reading/text-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";

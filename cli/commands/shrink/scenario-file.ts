@@ -16,7 +16,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { inFileNames } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import type { LoadTexts } from "../../options/workload/told-load.ts";
-import type { GivenTable } from "../../reading/tables/stored-table.ts";
+import type { GivenTable } from "../../run-store/stored-table.ts";
 import { tryFile } from "../../run-store/check-writable.ts";
 import { shown } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";

@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { countOf } from "../../../properties/number-text.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
-import { isObject, jsonIn } from "../../reading/stored-parts.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { optionText } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { UsageError } from "../../usage-error.ts";

@@ -2,7 +2,7 @@
 
 import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { isObject, jsonIn } from "../../reading/stored-parts.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 
 /** Of a file, for a link in a page of the folder `from`. */
 export const addressOf = (from: string, path: string): string =>

@@ -7,7 +7,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
-import { isObject, jsonIn } from "../../reading/stored-parts.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { hasEnded, hiddenPlace, self, type Writer } from "../../run-store/temp-paths.ts";
 
 export interface Lock {

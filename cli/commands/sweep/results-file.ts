@@ -5,15 +5,8 @@
  */
 
 import { linesIn } from "../../../sim/parts/lines.ts";
-import {
-  count,
-  isObject,
-  jsonIn,
-  listOf,
-  objectOf,
-  partsOf,
-  text,
-} from "../../reading/stored-parts.ts";
+import { count, listOf, objectOf, partsOf, text } from "../../reading/stored-parts.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { textPieces } from "../../reading/text-file.ts";
 import { runOptionParts } from "../../run-store/run-file.ts";
 import { replaceFile } from "../../run-store/write-file.ts";

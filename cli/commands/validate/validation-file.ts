@@ -8,17 +8,8 @@ import type { Figure, Row } from "../../../scenarios/validation/row.ts";
 import { configOf, type Parameters } from "../../../scenarios/validation/validate.ts";
 import type { Io } from "../../io.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import {
-  count,
-  isObject,
-  listOf,
-  oneOfThese,
-  onlyOf,
-  parseJson,
-  partsOf,
-  text,
-  wholeFrom,
-} from "../../reading/stored-parts.ts";
+import { count, listOf, oneOfThese, onlyOf, parseJson, partsOf, text, wholeFrom } from "../../reading/stored-parts.ts";
+import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { readText } from "../../reading/text-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 

@@ -1,4 +1,4 @@
-import { tableLines } from "../../reading/tables/table-text.ts";
+import { tableLines } from "../../../scenarios/inputs/tables/table-text.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { withQuantities } from "./table-quantities.ts";
 import { readTold } from "./told-load.ts";

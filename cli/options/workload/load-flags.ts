@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { Io } from "../../io.ts";
-import { readTable } from "../../reading/tables/read-table.ts";
+import { readTable } from "../../reading/read-table.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { flagOf, type LoadTexts, loadNames } from "./told-load.ts";
 

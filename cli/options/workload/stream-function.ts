@@ -1,6 +1,6 @@
 /** `--function`: what a Lambda function's event source mapping says, such as "batch=500,window=5s,bisect". */
 
-import type { DescribedReader } from "../../../scenarios/inputs/tables/table.ts";
+import type { DescribedReader } from "../../../scenarios/engine/described-table.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { parseCount } from "./quantities.ts";
 

@@ -1,7 +1,7 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { desk } from "../../commands.test-helper.ts";
 import { withQuantities } from "./table-quantities.ts";
 import { readTold } from "./told-load.ts";

@@ -1,5 +1,5 @@
 import type { RatePart, ToldLoad } from "../../../scenarios/engine/overrides/workload-overrides.ts";
-import type { DescribedScaling, DescribedUpdate } from "../../../scenarios/inputs/tables/table.ts";
+import type { DescribedScaling, DescribedUpdate } from "../../../scenarios/engine/described-table.ts";
 import {
   hotSpot,
   type KeyChoice,

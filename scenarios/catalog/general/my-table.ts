@@ -17,7 +17,7 @@ import {
   readersOf,
   tableSpecOf,
 } from "../../inputs/tables/dynamodb-table.ts";
-import type { DescribedTable } from "../../inputs/tables/table.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
 import { dynamodb, fleet } from "../../systems/dynamodb.ts";
 
 const load = {

@@ -7,7 +7,7 @@ import { regionsConverge } from "../../../properties/dynamodb/finals/regions-con
 import type { FinalProperty } from "../../../properties/property.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import myTable from "../../catalog/general/my-table.ts";
-import type { DescribedTable } from "../../inputs/tables/table.ts";
+import type { DescribedTable } from "../described-table.ts";
 import { underToldLoad } from "../overrides/workload-overrides.ts";
 import { holds } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";

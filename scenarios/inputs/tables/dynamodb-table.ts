@@ -13,7 +13,7 @@ import {
   type TableSpec,
 } from "../../../sim/systems/dynamodb/tables.ts";
 import type { Tenant } from "../../engine/scenario.ts";
-import type { DescribedCapacity, DescribedIndex, DescribedTable } from "./table.ts";
+import type { DescribedCapacity, DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
 
 /** Of an attribute that an index takes, name and value; nobody's description says it. */
 const attributeBytes = 100;

@@ -3,24 +3,22 @@
  * CloudFormation template writes down. Other formats are brought into this shape first.
  */
 
+import { InputError, type Part, partOf, partsIn } from "../parsing.ts";
 import type {
   DescribedCapacity,
   DescribedIndex,
   DescribedTable,
   StreamView,
-} from "../../../scenarios/inputs/tables/table.ts";
-import { UsageError } from "../../usage-error.ts";
-import { isObject } from "../stored-parts.ts";
+} from "../../engine/described-table.ts";
+import { isObject } from "../parsing.ts";
 
-export type Part = Readonly<Record<string, unknown>>;
-
-/** @throws UsageError for a part that is there and cannot be read, by its name */
+/** @throws InputError for a part that is there and cannot be read, by its name */
 export function tableOfShape(shape: Part, where: string): DescribedTable {
   const name = nameIn(shape.TableName) ?? "my-table";
   const at = `${where}, ${name}`;
   const keys = keysIn(shape.KeySchema);
   if (keys.partitionKey === undefined) {
-    throw new UsageError(`${at}: it has no partition key: expected a KeySchema with one of HASH`);
+    throw new InputError(`${at}: it has no partition key: expected a KeySchema with one of HASH`);
   }
   const mode = modeOf(shape);
   const capacity = capacityOf(shape, mode, at);
@@ -49,11 +47,6 @@ export function nameIn(value: unknown): string | undefined {
   return textOf(filled?.replaceAll(/[^\w.-]+/g, "-").replaceAll(/^[-.]+|[-.]+$/g, ""));
 }
 
-export const partsIn = (value: unknown): readonly Part[] =>
-  Array.isArray(value) ? value.filter(isObject) : [];
-
-export const partOf = (value: unknown): Part => (isObject(value) ? value : {});
-
 export const textOf = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? value : undefined;
 
@@ -62,7 +55,7 @@ export function numberOf(value: unknown, name: string, at: string): number | und
   if (value === undefined || value === null) return undefined;
   const number = typeof value === "string" && value.trim() !== "" ? Number(value) : value;
   if (typeof number === "number" && Number.isFinite(number)) return number;
-  throw new UsageError(
+  throw new InputError(
     `${at}: ${name} is ${JSON.stringify(value).slice(0, 60)}: expected a number, or a parameter with a default`,
   );
 }
@@ -98,7 +91,7 @@ function capacityOf(shape: Part, mode: Mode, at: string): DescribedCapacity {
     found.read = numberOf(bought.ReadCapacityUnits, "ReadCapacityUnits", at);
     found.write = numberOf(bought.WriteCapacityUnits, "WriteCapacityUnits", at);
     if (!(found.read! >= 1 && found.write! >= 1)) {
-      throw new UsageError(
+      throw new InputError(
         `${at}: it is provisioned, and its units are missing: expected ReadCapacityUnits and WriteCapacityUnits from 1`,
       );
     }

@@ -1,10 +1,10 @@
 /** CloudWatch's metrics of a table's consumed units, as the AWS CLI prints them and the console saves them. */
 
 import { parse } from "csv-parse/sync";
-import { timeReader } from "../../../scenarios/inputs/request-log/time-reader.ts";
+import { timeReader } from "../request-log/time-reader.ts";
 import { kindOf } from "../file-kind.ts";
-import { isObject, jsonIn } from "../stored-parts.ts";
-import { type Part, partsIn } from "../tables/api-shape.ts";
+import { isObject, jsonIn } from "../parsing.ts";
+import { type Part, partsIn } from "../parsing.ts";
 
 /** What was consumed from an instant on, until the next value. */
 export interface Consumption {

@@ -1,21 +1,54 @@
 /** The validation shared by every `--table` flag: the rules of the simulated `CreateTable`. */
 
-import { ApiError } from "../../../aws/operations/api-error.ts";
-import { holdToConstraints } from "../../../aws/operations/shapes/constraints.ts";
-import { readRequest } from "../../../aws/operations/shapes/read.ts";
-import { type Asked, requests } from "../../../aws/operations/shapes/requests.ts";
-import { checkKeys } from "../../../aws/operations/tables/key-schema.ts";
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
-import { UsageError } from "../../usage-error.ts";
-import { nameIn, type Part, partOf, partsIn, tableOfShape } from "./api-shape.ts";
+import { createRequire } from "node:module";
+import { chosenOf, findTables } from "../scenarios/inputs/tables/find-tables.ts";
+import { InputError } from "../scenarios/inputs/parsing.ts";
+import { ApiError } from "./operations/api-error.ts";
+import { holdToConstraints } from "./operations/shapes/constraints.ts";
+import { readRequest } from "./operations/shapes/read.ts";
+import { type Asked, requests } from "./operations/shapes/requests.ts";
+import { checkKeys } from "./operations/tables/key-schema.ts";
+import type { DescribedTable } from "../scenarios/engine/described-table.ts";
+import { nameIn, tableOfShape } from "../scenarios/inputs/tables/api-shape.ts";
+import { type Part, partOf, partsIn } from "../scenarios/inputs/parsing.ts";
 
-interface ValidTable {
+/** A validated table, in the two forms that the simulator uses. */
+export interface TableDefinition {
+  /** The input of capacity simulations: `quorate run` and `quorate advise`. */
   readonly described: DescribedTable;
+  /** The input of the simulated API: `quorate serve` and the `tables` option of `quorate/aws`. */
   readonly request: Part;
 }
 
-/** @throws UsageError with DynamoDB's message for a table that it would reject */
-export function validateTable(shape: Part, file: string): ValidTable {
+export interface ParseTableOptions {
+  /** The name of the input in error messages, such as its file name. */
+  readonly from?: string;
+  /** Selects one table by its name or by its logical ID in the template. */
+  readonly name?: string | undefined;
+}
+
+const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml");
+
+/**
+ * Parses one table from `describe-table` output, a CloudFormation template, a Terraform plan or a
+ * NoSQL Workbench model.
+ *
+ * @throws InputError if the table is invalid, or if there are several and `name` selects none
+ */
+export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
+  const { from = "the input", name } = options;
+  return validateTable(chosenOf(findTables(text, from, loadYaml), from, name).shape, from);
+}
+
+/** Like `parseTable`, but returns every table unless `name` selects one. */
+export function parseTables(text: string, options: ParseTableOptions = {}): readonly TableDefinition[] {
+  const { from = "the input", name } = options;
+  if (name !== undefined) return [parseTable(text, options)];
+  return findTables(text, from, loadYaml).map(({ shape }) => validateTable(shape, from));
+}
+
+/** @throws InputError with DynamoDB's message for a table that it would reject */
+function validateTable(shape: Part, file: string): TableDefinition {
   const described = tableOfShape(shape, file);
   const request: Part = {
     ...shape,
@@ -30,7 +63,7 @@ export function validateTable(shape: Part, file: string): ValidTable {
     validateSchema(JSON.parse(JSON.stringify(request, fillParameter)) as Part);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    throw new UsageError(`${file}, table ${described.name}: ${error.message}`);
+    throw new InputError(`${file}, table ${described.name}: ${error.message}`);
   }
   return { described, request };
 }

@@ -1,64 +1,38 @@
-import { resolve } from "node:path";
+/** Detects the format of a table definition file and extracts its tables. */
+
+import type { Node } from "yaml";
 import { countOf } from "../../../properties/number-text.ts";
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
-import type { Io } from "../../io.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { systemReason, UsageError } from "../../usage-error.ts";
 import { kindOf } from "../file-kind.ts";
-import { isObject, jsonIn } from "../stored-parts.ts";
-import { readText } from "../text-file.ts";
-import { nameIn, type Part, partOf } from "./api-shape.ts";
+import { InputError, isObject, jsonIn, type Part, partOf } from "../parsing.ts";
+import { nameIn } from "./api-shape.ts";
 import { type FoundTable, tablesInTemplate } from "./cloudformation.ts";
 import { isTerraform, tablesInTerraform } from "./terraform.ts";
-import { validateTable } from "./validate-table.ts";
 import { isWorkbench, tablesInModel } from "./workbench.ts";
-import { yamlIn } from "./yaml-text.ts";
 
-const expected =
+type YamlLoader = () => typeof import("yaml");
+
+export const expected =
   "the output of `aws dynamodb describe-table`, a CloudFormation template, a Terraform plan as JSON or a NoSQL Workbench model";
 
 /**
- * The table that a file describes; of several, the one behind "#".
+ * Returns the tables in `text` in the shape of the DynamoDB API, without validating them.
  *
- * @throws UsageError that names the kind of a file that cannot be used, and what would do
+ * @param from the name of the input, for error messages
+ * @throws InputError if the text defines no table
  */
-export function readTable(io: Io, given: string): DescribedTable {
-  const { from, wanted, found } = foundBy(io, given);
-  const { shape } = chosenOf(found, from, wanted);
-  return validateTable(shape, from).described;
-}
-
-/** Every table that a file describes, in the shape of the API; or the one behind "#". */
-export function readTableShapes(io: Io, given: string): readonly Part[] {
-  const { from, wanted, found } = foundBy(io, given);
-  const chosen = wanted === undefined ? found : [chosenOf(found, from, wanted)];
-  return chosen.map(({ shape }) => validateTable(shape, from).request);
-}
-
-function foundBy(io: Io, given: string) {
-  const [, from = given, wanted] = /^(.*)#([^#/\\]+)$/s.exec(given) ?? [];
-  const text = textOf(io, from);
-  const document = documentIn(text);
+export function findTables(text: string, from: string, loadYaml: YamlLoader): readonly FoundTable[] {
+  const document = documentIn(text, loadYaml);
   const found = document === undefined ? [] : tablesIn(document);
-  if (found.length === 0) throw new UsageError(`${from} ${whyNone(text, document)}`);
-  return { from, wanted, found };
-}
-
-function textOf(io: Io, from: string): string {
-  try {
-    return readText(resolve(io.directory, from));
-  } catch (error) {
-    throw new UsageError(
-      `cannot read the table ${from || '""'}: ${systemReason(error)}; expected ${expected}`,
-    );
-  }
+  if (found.length === 0) throw new InputError(`${from} ${whyNone(text, document)}`);
+  return found;
 }
 
 /** JSON or YAML; undefined for what is neither. */
-function documentIn(text: string): Part | undefined {
+function documentIn(text: string, loadYaml: YamlLoader): Part | undefined {
   const json = jsonIn(text);
   if (json !== undefined) return isObject(json) ? json : undefined;
-  const value = yamlIn(text);
+  const value = yamlIn(text, loadYaml);
   return isObject(value) ? value : undefined;
 }
 
@@ -83,7 +57,7 @@ function whyNone(text: string, document: Part | undefined): string {
   return `is ${kind.is}: expected ${kind.flag === undefined && !kind.instead.includes("--table") ? expected : kind.instead}`;
 }
 
-function chosenOf(
+export function chosenOf(
   found: readonly FoundTable[],
   from: string,
   wanted: string | undefined,
@@ -93,10 +67,40 @@ function chosenOf(
   if (wanted !== undefined) {
     const chosen = found.find((each) => nameOf(each) === wanted || each.id === wanted);
     if (chosen !== undefined) return chosen;
-    throw new UsageError(`${from} has no table "${wanted}"${didYouMean(wanted, names)}`);
+    throw new InputError(`${from} has no table "${wanted}"${didYouMean(wanted, names)}`);
   }
   if (found.length === 1) return found[0]!;
-  throw new UsageError(
+  throw new InputError(
     `${from} describes ${countOf(found.length, "table")}: expected one of them, as in --table ${from}#${names[0]}`,
   );
+}
+
+/**
+ * What a YAML text says, with CloudFormation's short tags written out; undefined for a text that is
+ * none. The parser is loaded when somebody has such a file: every command would wait for it.
+ */
+function yamlIn(text: string, loadYaml: YamlLoader): unknown {
+  const yaml = loadYaml();
+
+  /** `!Ref Name` is short for `{ Ref: Name }`, `!If [...]` for `{ "Fn::If": [...] }`. */
+  function writtenOut(node: Node) {
+    const tag = yaml.isAlias(node) ? undefined : node.tag;
+    const [, name] = /^!(\w+)$/.exec(tag ?? "") ?? [];
+    if (name === undefined || yaml.isAlias(node)) return undefined;
+    delete node.tag;
+    const map = new yaml.YAMLMap();
+    const isShort = name === "Ref" || name === "Condition";
+    map.add(new yaml.Pair(new yaml.Scalar(isShort ? name : `Fn::${name}`), node));
+    return map;
+  }
+
+  try {
+    const document = yaml.parseDocument(text, { logLevel: "silent" });
+    if (document.errors.length > 0) return undefined;
+    yaml.visit(document, { Node: (_, node) => writtenOut(node) });
+    return document.toJS();
+  } catch {
+    // Aliases of aliases, which would fill the memory.
+    return undefined;
+  }
 }

@@ -1,8 +1,8 @@
 /** A described table as a run's file keeps it, so that the run can be repeated without the file it came from. */
 
 import * as v from "valibot";
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
-import { listOf, oneOfThese, onlyOf, positive, text } from "../stored-parts.ts";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { listOf, oneOfThese, onlyOf, positive, text } from "../reading/stored-parts.ts";
 
 const units = v.exactOptional(positive);
 

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { desk } from "../../commands.test-helper.ts";
-import { metricsAsLog } from "./metrics-as-log.ts";
-import { looksLikeMetrics, readMetrics } from "./metrics-file.ts";
+import { desk } from "../commands.test-helper.ts";
+import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
+import { looksLikeMetrics, readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
 
 const minute = 60_000_000;
 
@@ -60,7 +60,7 @@ test("get-metric-data and the console's CSV have several side by side", (t) => {
 });
 
 test("a run replays what metrics stand for, over keys that are told [long]", async (t) => {
-  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   const rows = ["Label,ConsumedWriteCapacityUnits", "2026-05-04 10:00,300", "2026-05-04 10:01,0"];
   writeFileSync(join(directory, "metrics.csv"), rows.join("\n"));

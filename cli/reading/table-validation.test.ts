@@ -1,10 +1,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { layOut } from "../../../aws/live/tables.ts";
-import { desk } from "../../commands.test-helper.ts";
-import { memoryIo } from "../../memory-io.test-helper.ts";
-import { main } from "../../program.ts";
+import { layOut } from "../../aws/live/tables.ts";
+import { desk } from "../commands.test-helper.ts";
+import { memoryIo } from "../memory-io.test-helper.ts";
+import { main } from "../program.ts";
 import { readTable, readTableShapes } from "./read-table.ts";
 
 function withFile(t: ExecutionContext, content: object) {

@@ -3,7 +3,7 @@ import type {
   DescribedCapacity,
   DescribedIndex,
   DescribedTable,
-} from "../../../scenarios/inputs/tables/table.ts";
+} from "../../engine/described-table.ts";
 
 /** What was understood of a table, a line for it and one for each of its indexes. */
 export function tableLines(table: DescribedTable): readonly string[] {

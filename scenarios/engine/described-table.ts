@@ -1,7 +1,6 @@
 /** A table as its owner describes it: what a file of theirs says, whatever the file is written in. */
 
-import type { Duration } from "../../../sim/kernel/time.ts";
-import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 
 export interface DescribedTable {
   readonly name: string;
@@ -70,9 +69,23 @@ export interface DescribedIndex {
 }
 
 /** As of a Lambda function with an event source mapping. */
-export type DescribedReader = Pick<
-  ConsumerSpec,
-  "batch" | "window" | "parallel" | "only" | "retries" | "bisect" | "partial" | "poison"
->;
+export interface DescribedReader {
+  /** Records per batch. */
+  readonly batch?: number;
+  /** The batching window. */
+  readonly window?: Duration;
+  /** The parallelization factor. */
+  readonly parallel?: number;
+  /** The event filter. */
+  readonly only?: "insert" | "modify" | "remove" | "expired";
+  /** The maximum number of retries of a failed batch. */
+  readonly retries?: number;
+  /** Whether a failed batch is split in half. */
+  readonly bisect?: boolean;
+  /** Whether the function reports partial batch failures. */
+  readonly partial?: boolean;
+  /** A partition key on which the function always fails. */
+  readonly poison?: string;
+}
 
 export type StreamView = "keys-only" | "new-image" | "old-image" | "new-and-old-images";

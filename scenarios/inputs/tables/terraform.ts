@@ -1,6 +1,6 @@
 /** Tables of Terraform, as `terraform show -json` has a plan or a state, or as a state file keeps them. */
 
-import { type Part, partOf, partsIn } from "./api-shape.ts";
+import { type Part, partOf, partsIn } from "../parsing.ts";
 import type { FoundTable } from "./cloudformation.ts";
 
 export const isTerraform = (document: Part): boolean =>

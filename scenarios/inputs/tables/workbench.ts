@@ -1,6 +1,6 @@
 /** Tables of a data model of NoSQL Workbench for DynamoDB. */
 
-import { type Part, partOf, partsIn } from "./api-shape.ts";
+import { type Part, partOf, partsIn } from "../parsing.ts";
 import type { FoundTable } from "./cloudformation.ts";
 
 export const isWorkbench = (document: Part): boolean => Array.isArray(document.DataModel);

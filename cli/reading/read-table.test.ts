@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
-import { desk } from "../../commands.test-helper.ts";
-import { memoryIo } from "../../memory-io.test-helper.ts";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { desk } from "../commands.test-helper.ts";
+import { memoryIo } from "../memory-io.test-helper.ts";
 import { readTable } from "./read-table.ts";
 
 function read(t: ExecutionContext, content: unknown, which = ""): DescribedTable {
@@ -218,7 +218,7 @@ test("a file that describes no table is named by its kind", (t) => {
 });
 
 test("a run keeps its table, and can be repeated without the file [long]", async (t) => {
-  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
   const words = ["--table", "orders.yaml#Orders", "--rate", "20/s", "--length", "2s"];
@@ -235,7 +235,7 @@ test("a run keeps its table, and can be repeated without the file [long]", async
 });
 
 test("a failure of a described table shrinks to a file that has the table [long]", async (t) => {
-  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
   const { type, directory } = desk(t).with({ scenarios });
   writeFileSync(join(directory, "orders.yaml"), template);
   const asked = [

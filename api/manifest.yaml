@@ -22,13 +22,14 @@ properties/admission/reference-bucket:
 properties/always-on:
   api/compat/always-on.ts: alwaysOn
 properties/bill:
-  properties/bill.ts: bill
+  properties/metrics/cost-measures.ts: bill
 properties/bill-text:
   properties/bill-text.ts: aboutCapacity, aboutPrices, billHeads, billRows
 properties/billed-units:
-  properties/billed-units.ts: billedUnits, type BilledUnits
+  properties/metrics/cost-measures.ts: billedUnits, type BilledUnits
 properties/bills:
-  properties/bills.ts: type Bills, billsOf, type CaseBill, type RegionalPrices
+  properties/bills.ts: type Bills, type CaseBill, type RegionalPrices
+  properties/dynamodb/billing/monthly-bill.ts: billsOf
 properties/capacity-figures:
   properties/metrics/capacity-figures.ts: capacityFigures
 properties/cassandra/checks:
@@ -421,8 +422,7 @@ properties/finals/routes-converge:
   properties/dynamodb/finals/routes-converge.ts: routesConverge
 properties/former:
   properties/generators/fault-parameters.ts: addedDelay, diskFactor, largestShare, lasting, longestHold, longestTail, oneLiarIn, pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
-  properties/token-levels.ts: type BucketLevels, type TokenTimeline
-  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint
+  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline
   properties/consumer-progress.ts: type ConsumerProgress, type ReadSoFar
   properties/film.ts: type CopyRead, type CutSeen, type Film, type FilmRole, type FilmStep, type LeaseHeld
   properties/recorders/window-recorder.ts: type Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
@@ -753,7 +753,8 @@ properties/mongodb/pictures:
 properties/mongodb/rules/enough-members:
   properties/mongodb/rules/enough-members.ts: areEnough, type MembersSeen, usualConcern
 properties/monthly-bill:
-  properties/monthly-bill.ts: type BothWays, type Committed, monthlyBill, type MonthlyBill, type MonthlyLine
+  properties/dynamodb/billing/monthly-bill.ts: monthlyBill
+  properties/bills.ts: type BothWays, type Committed, type MonthlyBill, type MonthlyLine
 properties/nines:
   properties/metrics/nines.ts: nines
 properties/now-on-disk:
@@ -768,7 +769,7 @@ properties/property:
   properties/property.ts: type Figure, type FinalProperty, type Finding, type HistoryProperty, type Invariant, type Measure, type Measures, type Property, type Sometimes, type Verdict, type Watcher
   sim/kernel/observer.ts: type Move, type RoleView, type Step, type World
 properties/provisioned-bill:
-  properties/provisioned-bill.ts: provisionedBill
+  properties/metrics/cost-measures.ts: provisionedBill
 properties/reaching/coverage-recorder:
   properties/coverage/coverage-recorder.ts: type CoverageRecorder, recordCoverage
 properties/reaching/features:
@@ -963,7 +964,7 @@ properties/stored/unheard-of:
 properties/system-checks:
   properties/system-checks.ts: checksOf, type CommitReader, type CommittedWrite, type Consumed, type DrawnRecorder, driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
 properties/token-levels:
-  properties/token-levels.ts: type BucketLevels, type TokenTimeline
+  properties/result.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
   properties/dynamodb/transaction-measures.ts: transactionFigures
 properties/transactions/anomalies:
@@ -1055,7 +1056,7 @@ properties/transactions/words:
 properties/turning-points:
   properties/turning-points.ts: turningPoints
 properties/usage:
-  properties/usage.ts: type BoughtCapacity, type Purpose, type Usage, type UsedUnits
+  properties/bills.ts: type BoughtCapacity, type Purpose, type Usage, type UsedUnits
 scenarios/a-batch-that-is-done-in-part:
   scenarios/catalog/throttling/batch-write-unprocessed-items.ts: default
 scenarios/a-burst-on-saved-capacity:
@@ -2234,7 +2235,9 @@ sim/kernel/world:
 sim/parts/adaptive-share:
   sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, partitionsFor, staticShares
 sim/parts/attribute-value:
-  sim/parts/attribute-value.ts: type AttributeValue, base64Bytes, canonicalNumber, type Decimal, decimalOf, isBase64, type Item, whyRefuseNumber
+  sim/parts/decimal.ts: canonicalNumber, type Decimal, decimalOf
+  api/compat/attribute-value.ts: type AttributeValue, type Item, whyRefuseNumber
+  sim/systems/dynamodb/documents/binary.ts: base64Bytes, isBase64
 sim/parts/ballot:
   sim/parts/ballot.ts: type Ballot, ballotAfter, ballotOf, ballotText, noBallot, proposerOf, roundOf
 sim/parts/bucket-map:
@@ -2310,7 +2313,8 @@ sim/parts/hash-ring:
 sim/parts/heavy-hitters:
   sim/systems/dynamodb/storage-node/heavy-hitters.ts: count, halve, type HeavyHitters, heavyHitters, hottest
 sim/parts/item-size:
-  sim/parts/item-size.ts: isTooLongFor, itemSize, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize, valueSize, whyRefuseItem, whyRefuseKey
+  sim/parts/item-size.ts: isTooLongFor, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize
+  api/compat/attribute-value.ts: itemSize, valueSize, whyRefuseItem, whyRefuseKey
 sim/parts/item-store:
   sim/parts/item-store.ts: carryOut, emptyStore, type Found, type ItemStore, pageOf, type StoredItem
 sim/parts/key-hash:

@@ -1,16 +1,15 @@
 /** The validation shared by every `--table` flag: the rules of the simulated `CreateTable`. */
 
 import { createRequire } from "node:module";
+import type { DescribedTable } from "../scenarios/engine/described-table.ts";
+import { InputError, type Part, partOf, partsIn } from "../scenarios/inputs/parsing.ts";
+import { nameIn, tableOfShape } from "../scenarios/inputs/tables/api-shape.ts";
 import { chosenOf, findTables } from "../scenarios/inputs/tables/find-tables.ts";
-import { InputError } from "../scenarios/inputs/parsing.ts";
 import { ApiError } from "./operations/api-error.ts";
 import { holdToConstraints } from "./operations/shapes/constraints.ts";
 import { readRequest } from "./operations/shapes/read.ts";
 import { type Asked, requests } from "./operations/shapes/requests.ts";
 import { checkKeys } from "./operations/tables/key-schema.ts";
-import type { DescribedTable } from "../scenarios/engine/described-table.ts";
-import { nameIn, tableOfShape } from "../scenarios/inputs/tables/api-shape.ts";
-import { type Part, partOf, partsIn } from "../scenarios/inputs/parsing.ts";
 
 /** A validated table, in the two forms that the simulator uses. */
 export interface TableDefinition {
@@ -41,7 +40,10 @@ export function parseTable(text: string, options: ParseTableOptions = {}): Table
 }
 
 /** Like `parseTable`, but returns every table unless `name` selects one. */
-export function parseTables(text: string, options: ParseTableOptions = {}): readonly TableDefinition[] {
+export function parseTables(
+  text: string,
+  options: ParseTableOptions = {},
+): readonly TableDefinition[] {
   const { from = "the input", name } = options;
   if (name !== undefined) return [parseTable(text, options)];
   return findTables(text, from, loadYaml).map(({ shape }) => validateTable(shape, from));

@@ -1,16 +1,16 @@
 /** Stored histories that do not fit in memory are judged and exported as if they did. */
 
 import test from "ava";
+import { elle } from "../properties/export/elle.ts";
+import { exported } from "../properties/export/exported-lines.ts";
+import { historyLines } from "../properties/export/history-lines.ts";
+import { jepsenEdn } from "../properties/export/jepsen-edn.ts";
+import { porcupine } from "../properties/export/porcupine.ts";
 import { checkOwn } from "../properties/stored/check-text.ts";
 import { isOwnByLine, readOwnHistory } from "../properties/stored/own-history.ts";
 import leaderCrash from "../scenarios/catalog/failover/leader-crash.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { scratchInMemory } from "../sim/kernel/scratch.test-helper.ts";
-import { elle } from "./commands/export/elle.ts";
-import { exported } from "./commands/export/exported-lines.ts";
-import { jepsenEdn } from "./commands/export/jepsen-edn.ts";
-import { porcupine } from "./commands/export/porcupine.ts";
-import { historyLines } from "./run-store/history-lines.ts";
 
 const { recording } = runScenario(leaderCrash, {
   ...{ seed: 7, changes: {}, mode: "fast", record: true },

@@ -1,8 +1,7 @@
 /** A bill in words and rows, for the terminal and for pages. */
 
 import { binaryGigabyte, commitments } from "../sim/parts/prices.ts";
-import type { Bills, CaseBill } from "./bills.ts";
-import type { Committed, MonthlyLine } from "./monthly-bill.ts";
+import type { Bills, CaseBill, Committed, MonthlyLine } from "./bills.ts";
 import { bytesText, countOf, countText, dollarText, plainText } from "./number-text.ts";
 
 export const billHeads = ["", "this run", "a month", "on demand", "provisioned"] as const;

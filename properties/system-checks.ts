@@ -14,6 +14,7 @@ import type { Stored, System } from "../sim/kernel/system.ts";
 import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
+import type { Usage } from "./bills.ts";
 import type { Guarantee, SettingValues } from "./guarantee.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type {
@@ -24,7 +25,6 @@ import type {
   StalenessCurve,
 } from "./result.ts";
 import { defaultTiming, type Timing } from "./timing.ts";
-import type { Usage } from "./usage.ts";
 
 /** A protocol with the checks that it has to pass: what a scenario's case names as its system. */
 export interface SystemUnderTest extends System {

@@ -1,11 +1,11 @@
 import { resolve } from "node:path";
 import { lengthText } from "../../properties/number-text.ts";
+import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Io } from "../io.ts";
 import { parseJson } from "../reading/stored-parts.ts";
-import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { readText } from "../reading/text-file.ts";
 import type { GivenSchedule, RunFile } from "../run-store/run-file.ts";
 import { systemReason, UsageError } from "../usage-error.ts";

@@ -8,12 +8,15 @@ import {
 } from "../../scenarios/engine/overrides/under-random-faults.ts";
 import { underToldLoad } from "../../scenarios/engine/overrides/workload-overrides.ts";
 import { mapScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
+import {
+  type TableQuantities,
+  withQuantities,
+} from "../../scenarios/inputs/workload/table-quantities.ts";
+import { flagOf, readTold } from "../../scenarios/inputs/workload/told-load.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
-import type { GivenTable } from "../run-store/stored-table.ts";
 import type { Asked } from "../run-store/replay-command.ts";
-import { UsageError } from "../usage-error.ts";
-import { type TableQuantities, withQuantities } from "./workload/table-quantities.ts";
-import { flagOf, readTold } from "./workload/told-load.ts";
+import type { GivenTable } from "../run-store/stored-table.ts";
+import { UsageError, withUsageErrors } from "../usage-error.ts";
 
 type AskedOptions = Partial<
   Pick<Asked, "mainOnly" | "for" | "weather" | "schedule" | "pct" | "table" | "load" | "workload">
@@ -44,7 +47,7 @@ function applyOptions(
 ): Scenario {
   const own = mainOnly ? mainCases(scenario) : scenario;
   let asked = own;
-  const told = readTold(load ?? {});
+  const told = withUsageErrors(() => readTold(load ?? {}));
   if (table !== undefined || hasAny(told.table)) asked = aboutTable(asked, table, told.table);
   if (hasAny(told.load)) asked = inSentences(() => underToldLoad(asked, told.load));
   if (workload !== undefined) asked = underAnotherLoad(asked);

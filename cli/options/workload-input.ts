@@ -1,19 +1,19 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { readLogText } from "../../scenarios/inputs/request-log/read-log.ts";
-import type { ColumnTaken, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
-import { presets } from "../../sim/client/workload/presets.ts";
-import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
-import type { Io } from "../io.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
 import { type FileKind, kindOf } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
 import { looksLikeMetrics, readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
+import { readLogText } from "../../scenarios/inputs/request-log/read-log.ts";
+import { flagOf, type LoadTexts, readTold } from "../../scenarios/inputs/workload/told-load.ts";
+import type { ColumnTaken, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
+import { presets } from "../../sim/client/workload/presets.ts";
+import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
+import type { Io } from "../io.ts";
 import { readAsSuits } from "../reading/text-file.ts";
 import type { WorkloadSource } from "../run-store/run-file.ts";
 import { scratchFile } from "../run-store/scratch-file.ts";
-import { systemReason, UsageError } from "../usage-error.ts";
-import { flagOf, type LoadTexts, readTold } from "./workload/told-load.ts";
+import { systemReason, UsageError, withUsageErrors } from "../usage-error.ts";
 
 /** The load that was asked for in place of the scenario's own. */
 export interface WorkloadInput {
@@ -106,7 +106,7 @@ export const readingOf = ({ log }: WorkloadInput): WorkloadReading | undefined =
 
 /** Only what metrics leave open can be told beside a file. */
 function refuseTold(told: LoadTexts, why: string): void {
-  const [name] = Object.keys(readTold(told).load);
+  const [name] = Object.keys(withUsageErrors(() => readTold(told)).load);
   if (name === undefined) return;
   throw new UsageError(`${flagOf(name)} goes with CloudWatch metrics, and ${why}`);
 }
@@ -134,7 +134,7 @@ function readLog(
     );
     let pieces = typeof text === "string" ? [text] : (text as Iterable<string>);
     if (typeof text === "string" && looksLikeMetrics(text)) {
-      const metrics = metricsAsLog(readMetrics(text), readTold(told).load);
+      const metrics = metricsAsLog(readMetrics(text), withUsageErrors(() => readTold(told)).load);
       remarks.push(metrics.remark);
       pieces = metrics.pieces;
     } else refuseTold(told, `${from} has keys and sizes of its own`);

@@ -21,7 +21,11 @@ export function readTableShapes(io: Io, given: string): readonly Part[] {
   return parseFile(io, given, parseTables).map(({ request }) => request);
 }
 
-function parseFile<Parsed>(io: Io, given: string, parse: (text: string, options: ParseTableOptions) => Parsed): Parsed {
+function parseFile<Parsed>(
+  io: Io,
+  given: string,
+  parse: (text: string, options: ParseTableOptions) => Parsed,
+): Parsed {
   const [, from = given, name] = /^(.*)#([^#/\\]+)$/s.exec(given) ?? [];
   return withUsageErrors(() => parse(textOf(io, from), { from, name }));
 }
@@ -35,4 +39,3 @@ function textOf(io: Io, from: string): string {
     );
   }
 }
-

@@ -3,8 +3,8 @@
  * of each schema is the noun phrase for what was expected: "a whole number".
  */
 
-import { isObject } from "../../scenarios/inputs/parsing.ts";
 import * as v from "valibot";
+import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -97,4 +97,3 @@ const expectedIn =
     const expected = missing !== undefined && "message" in missing ? missing.message : undefined;
     return typeof expected === "string" ? expected : "an object";
   };
-

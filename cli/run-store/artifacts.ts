@@ -1,7 +1,7 @@
+import { historyLines } from "../../properties/export/history-lines.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
-import { historyLines } from "./history-lines.ts";
 import { historyTable } from "./history-table.ts";
 import { formatRunFile, type RunFile } from "./run-file.ts";
 import type { Artefact } from "./store.ts";

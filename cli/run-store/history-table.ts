@@ -1,7 +1,7 @@
+import { historyEntries } from "../../properties/export/history-lines.ts";
 import { countOf } from "../../properties/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { printable } from "../terminal/printable.ts";
-import { historyEntries } from "./history-lines.ts";
 
 /** `history.txt`: the same history for people, in columns under the name of its case. */
 export function* historyTable(

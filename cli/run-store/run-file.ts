@@ -3,14 +3,26 @@
 import { createHash } from "node:crypto";
 import * as v from "valibot";
 import type { FingerprintParts } from "../../scenarios/engine/runner/case-fingerprint.ts";
+import { isObject } from "../../scenarios/inputs/parsing.ts";
+import type { LoadTexts } from "../../scenarios/inputs/workload/told-load.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
-import type { LoadTexts } from "../options/workload/told-load.ts";
-import { between, count, listOf, oneOfThese, onlyOf, parseJson, partsOf, positive, text, texts, wholeFrom } from "../reading/stored-parts.ts";
-import { isObject } from "../../scenarios/inputs/parsing.ts";
-import { type GivenTable, givenTable } from "./stored-table.ts";
+import {
+  between,
+  count,
+  listOf,
+  oneOfThese,
+  onlyOf,
+  parseJson,
+  partsOf,
+  positive,
+  text,
+  texts,
+  wholeFrom,
+} from "../reading/stored-parts.ts";
 import { UsageError } from "../usage-error.ts";
+import { type GivenTable, givenTable } from "./stored-table.ts";
 
 /** The load a run read from a file, or the name of one that comes with quorate. */
 export interface WorkloadSource {

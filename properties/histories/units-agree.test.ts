@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
-import { bill } from "../bill.ts";
+import { bill } from "../metrics/cost-measures.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { unitsAgree } from "./units-agree.ts";
 

@@ -1,11 +1,10 @@
 /** What requests cost and who was throttled, for systems whose clients pay in capacity units. */
 
 import { type Operation, paysForWrites } from "../../sim/client/history.ts";
-import { bill } from "../bill.ts";
 import type { Measures } from "../property.ts";
-import { provisionedBill } from "../provisioned-bill.ts";
 import type { RunSeen } from "../system-checks.ts";
 import { throttling } from "./admission-measures.ts";
+import { bill, provisionedBill } from "./cost-measures.ts";
 
 export function capacityFigures({ history }: Pick<RunSeen, "history">): Measures {
   const load = history.operations.filter(({ phase }) => phase === "load");

@@ -23,4 +23,3 @@ export const partsIn = (value: unknown): readonly Part[] =>
   Array.isArray(value) ? value.filter(isObject) : [];
 
 export const partOf = (value: unknown): Part => (isObject(value) ? value : {});
-

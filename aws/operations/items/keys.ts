@@ -1,7 +1,7 @@
 /** Where an item lies: its key attributes, held against the table's schema, as the texts that order them. */
 
-import { base64Bytes } from "../../../sim/parts/attribute-value.ts";
 import { isTooLongFor } from "../../../sim/parts/item-size.ts";
+import { base64Bytes } from "../../../sim/systems/dynamodb/documents/binary.ts";
 import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { keyText } from "../../../sim/systems/dynamodb/documents/key-text.ts";
 import { attributeOf } from "../../../sim/systems/dynamodb/documents/path.ts";

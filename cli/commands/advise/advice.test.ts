@@ -1,7 +1,7 @@
 import test from "ava";
+import { curesFor, type Told } from "../../../scenarios/capacity/cures.ts";
 import { desk } from "../../commands.test-helper.ts";
 import type { Advice } from "./advice.ts";
-import { curesFor, type Told } from "./cures.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 

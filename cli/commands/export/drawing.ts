@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { shivizLines } from "../../../properties/export/shiviz.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import type { Io } from "../../io.ts";
@@ -8,7 +9,6 @@ import { decodeTraceFile, type NamedTraces } from "../../run-store/trace-file.ts
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { type Content, chosenCase } from "./content.ts";
-import { shivizLines } from "./shiviz.ts";
 
 interface Flags {
   readonly case?: string;

@@ -1,11 +1,16 @@
 import { resolve } from "node:path";
+import { elle } from "../../../properties/export/elle.ts";
+import type { ExportFormat } from "../../../properties/export/export-format.ts";
+import { exported } from "../../../properties/export/exported-lines.ts";
+import { jepsenEdn } from "../../../properties/export/jepsen-edn.ts";
+import { porcupine } from "../../../properties/export/porcupine.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import { readOwnHistory } from "../../../properties/stored/own-history.ts";
 import { recognised } from "../../../properties/stored/recognised.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { shown } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
@@ -14,11 +19,6 @@ import { systemReason, UsageError } from "../../usage-error.ts";
 import { readHistoryFile, sayingWhere } from "../check/history-file.ts";
 import { type Content, chosenCase } from "./content.ts";
 import { drawing } from "./drawing.ts";
-import { elle } from "./elle.ts";
-import type { ExportFormat } from "./export-format.ts";
-import { exported } from "./exported-lines.ts";
-import { jepsenEdn } from "./jepsen-edn.ts";
-import { porcupine } from "./porcupine.ts";
 
 interface Flags {
   readonly to?: string;

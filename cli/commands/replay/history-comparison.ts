@@ -1,7 +1,7 @@
-import { linesIn } from "../../../sim/parts/lines.ts";
+import { historyLines } from "../../../properties/export/history-lines.ts";
 import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
+import { linesIn } from "../../../sim/parts/lines.ts";
 import { textPieces } from "../../reading/text-file.ts";
-import { historyLines } from "../../run-store/history-lines.ts";
 import type { CasePair } from "./case-pairs.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
 

@@ -1,11 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { billsOf } from "../../../properties/bills.ts";
+import { billsOf, usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import myTable from "../../../scenarios/catalog/general/my-table.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { desk } from "../../commands.test-helper.ts";
-import { usualPrices } from "./price-file.ts";
 
 const words = ["run", "all-well", "--seed", "7", "--no-report"] as const;
 

@@ -2,15 +2,14 @@
 
 import { resolve } from "node:path";
 import type { RegionalPrices } from "../../../properties/bills.ts";
+import { usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { isObject } from "../../../scenarios/inputs/parsing.ts";
+import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { parseJson } from "../../reading/stored-parts.ts";
-import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { readText } from "../../reading/text-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
-
-export const usualPrices: RegionalPrices = { region: "us-east-1", list: northVirginia };
 
 /** Without any of these there is no whole bill. */
 const needed = [

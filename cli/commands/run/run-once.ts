@@ -1,4 +1,4 @@
-import { billsOf } from "../../../properties/bills.ts";
+import { billsOf } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import { countText, lengthText, plainText } from "../../../properties/number-text.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";

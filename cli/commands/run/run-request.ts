@@ -1,4 +1,5 @@
 import type { RegionalPrices } from "../../../properties/bills.ts";
+import { usualPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration } from "../../../sim/parts/duration-text.ts";
@@ -12,7 +13,7 @@ import { type LoadFlags, tableAndLoad } from "../../options/workload/load-flags.
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { type Asked, replayCommand } from "../../run-store/replay-command.ts";
 import { UsageError } from "../../usage-error.ts";
-import { readPrices, usualPrices } from "./price-file.ts";
+import { readPrices } from "./price-file.ts";
 
 /** The flags of `quorate run`, as commander hands them over. */
 export interface RunFlags extends FaultFlags, LoadFlags, SdkFlag {

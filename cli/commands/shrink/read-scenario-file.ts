@@ -1,9 +1,17 @@
 import * as v from "valibot";
 import { clientName, peersOf } from "../../../scenarios/engine/shrinking/script.ts";
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import { readSchedule } from "../../../sim/faults/read-schedule.ts";
-import { count, listOf, objectOf, parseJson, partsOf, text, texts } from "../../reading/stored-parts.ts";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
+import {
+  count,
+  listOf,
+  objectOf,
+  parseJson,
+  partsOf,
+  text,
+  texts,
+} from "../../reading/stored-parts.ts";
 import { givenTable } from "../../run-store/stored-table.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";

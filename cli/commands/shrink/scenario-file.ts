@@ -10,15 +10,15 @@ import { operationText } from "../../../scenarios/engine/shrinking/operation-tex
 import type { Script, ScriptOperation } from "../../../scenarios/engine/shrinking/script.ts";
 import { describeDraw } from "../../../scenarios/engine/shrinking/script-text.ts";
 import type { Shrunk, Size } from "../../../scenarios/engine/shrinking/shrink.ts";
+import type { LoadTexts } from "../../../scenarios/inputs/workload/told-load.ts";
 import { describeFault } from "../../../sim/faults/describe-fault.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { inFileNames } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
-import type { LoadTexts } from "../../options/workload/told-load.ts";
-import type { GivenTable } from "../../run-store/stored-table.ts";
 import { tryFile } from "../../run-store/check-writable.ts";
 import { shown } from "../../run-store/store.ts";
+import type { GivenTable } from "../../run-store/stored-table.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 import { readVersion } from "../../version.ts";

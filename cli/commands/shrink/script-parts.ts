@@ -2,8 +2,16 @@
 
 import * as v from "valibot";
 import { drawKinds, windowLength } from "../../../scenarios/engine/shrinking/draw.ts";
-import { count, flag, listOf, objectOf, oneOfThese, text, wholeFrom } from "../../reading/stored-parts.ts";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
+import {
+  count,
+  flag,
+  listOf,
+  objectOf,
+  oneOfThese,
+  text,
+  wholeFrom,
+} from "../../reading/stored-parts.ts";
 
 const value = v.union([v.string(), v.number()], "a text or a number");
 /** Which there are, the system says: an unknown one is refused with its list. */

@@ -4,9 +4,9 @@
  * however many workers it ran, and in whatever parts.
  */
 
+import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { linesIn } from "../../../sim/parts/lines.ts";
 import { count, listOf, objectOf, partsOf, text } from "../../reading/stored-parts.ts";
-import { isObject, jsonIn } from "../../../scenarios/inputs/parsing.ts";
 import { textPieces } from "../../reading/text-file.ts";
 import { runOptionParts } from "../../run-store/run-file.ts";
 import { replaceFile } from "../../run-store/write-file.ts";

@@ -2,14 +2,23 @@
 
 import { resolve } from "node:path";
 import * as v from "valibot";
+import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { mostSamples } from "../../../scenarios/validation/model.ts";
 import { models } from "../../../scenarios/validation/models.ts";
 import type { Figure, Row } from "../../../scenarios/validation/row.ts";
 import { configOf, type Parameters } from "../../../scenarios/validation/validate.ts";
-import type { Io } from "../../io.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { count, listOf, oneOfThese, onlyOf, parseJson, partsOf, text, wholeFrom } from "../../reading/stored-parts.ts";
-import { isObject } from "../../../scenarios/inputs/parsing.ts";
+import type { Io } from "../../io.ts";
+import {
+  count,
+  listOf,
+  oneOfThese,
+  onlyOf,
+  parseJson,
+  partsOf,
+  text,
+  wholeFrom,
+} from "../../reading/stored-parts.ts";
 import { readText } from "../../reading/text-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 

@@ -1,8 +1,8 @@
 import { type Command, Option } from "commander";
+import { flagOf, type LoadTexts, loadNames } from "../../../scenarios/inputs/workload/told-load.ts";
 import type { Io } from "../../io.ts";
 import { readTable } from "../../reading/read-table.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
-import { flagOf, type LoadTexts, loadNames } from "./told-load.ts";
 
 /** The flags that tell a load, as commander hands them over. */
 export interface LoadFlags {

@@ -2,7 +2,7 @@
 
 import type { RatesChanged } from "../../../sim/systems/dynamodb/admission/messages.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
-import type { BoughtCapacity } from "../../usage.ts";
+import type { BoughtCapacity } from "../../bills.ts";
 import type { Consumption, Tables } from "./consumption.ts";
 import { paidCopies } from "./paid-copies.ts";
 

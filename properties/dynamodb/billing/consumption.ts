@@ -8,8 +8,8 @@ import {
   soleTable,
   type TableSpec,
 } from "../../../sim/systems/dynamodb/tables.ts";
-import { billedUnits } from "../../billed-units.ts";
-import type { Purpose, UsedUnits } from "../../usage.ts";
+import type { Purpose, UsedUnits } from "../../bills.ts";
+import { billedUnits } from "../../metrics/cost-measures.ts";
 import { paidCopies } from "./paid-copies.ts";
 
 export type Tables = ReadonlyMap<string, TableSpec>;

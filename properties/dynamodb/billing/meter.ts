@@ -9,8 +9,8 @@ import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-
 import type { GetRecords } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { soleTable, type TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { isLedger } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
+import type { Usage } from "../../bills.ts";
 import type { Meter, MeteredRun } from "../../system-checks.ts";
-import type { Usage } from "../../usage.ts";
 import { type Changed, capacityOf } from "./capacity.ts";
 import { consumptionOf, type Tables } from "./consumption.ts";
 import { storedIn } from "./stored-bytes.ts";

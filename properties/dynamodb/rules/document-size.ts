@@ -3,8 +3,8 @@
  * keep it. Written apart from what they count by.
  */
 
-import { decimalOf } from "../../../sim/parts/attribute-value.ts";
 import type { Value } from "../../../sim/parts/condition.ts";
+import { decimalOf } from "../../../sim/parts/decimal.ts";
 import { utf8Length } from "../../../sim/parts/utf8.ts";
 
 type Members = Readonly<Record<string, unknown>>;

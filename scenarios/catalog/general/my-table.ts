@@ -8,6 +8,7 @@ import { sizesFor } from "../../../sim/client/workload/value-size.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { patientOverRegions } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
 import {
   askersOf,
@@ -17,7 +18,6 @@ import {
   readersOf,
   tableSpecOf,
 } from "../../inputs/tables/dynamodb-table.ts";
-import type { DescribedTable } from "../../engine/described-table.ts";
 import { dynamodb, fleet } from "../../systems/dynamodb.ts";
 
 const load = {
@@ -37,7 +37,7 @@ const usual: DescribedTable = {
   indexes: [],
 };
 
-/** A table and a load that are told on the command line: see `cli/load` and `cli/reading/tables`. */
+/** A table and a load that are told on the command line: see `scenarios/inputs/`. */
 function about(described: Partial<DescribedTable>): Scenario {
   const table = { ...usual, ...described };
   const attributes = attributesOf(table);

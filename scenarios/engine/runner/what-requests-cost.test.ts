@@ -4,8 +4,8 @@
  */
 
 import test from "ava";
-import { bill } from "../../../properties/bill.ts";
 import { writtenWorkload } from "../../../properties/generators/workloads.ts";
+import { bill } from "../../../properties/metrics/cost-measures.ts";
 import type { Call, WriteCall } from "../../../sim/client/call.ts";
 import type { Attributes, TransactAction } from "../../../sim/client/operation.ts";
 import { oneWayCut } from "../../../sim/faults/one-way-cut.ts";

@@ -1,10 +1,9 @@
 /** CloudWatch's metrics of a table's consumed units, as the AWS CLI prints them and the console saves them. */
 
 import { parse } from "csv-parse/sync";
-import { timeReader } from "../request-log/time-reader.ts";
 import { kindOf } from "../file-kind.ts";
-import { isObject, jsonIn } from "../parsing.ts";
-import { type Part, partsIn } from "../parsing.ts";
+import { isObject, jsonIn, type Part, partsIn } from "../parsing.ts";
+import { timeReader } from "../request-log/time-reader.ts";
 
 /** What was consumed from an instant on, until the next value. */
 export interface Consumption {

@@ -3,14 +3,13 @@
  * CloudFormation template writes down. Other formats are brought into this shape first.
  */
 
-import { InputError, type Part, partOf, partsIn } from "../parsing.ts";
 import type {
   DescribedCapacity,
   DescribedIndex,
   DescribedTable,
   StreamView,
 } from "../../engine/described-table.ts";
-import { isObject } from "../parsing.ts";
+import { InputError, isObject, type Part, partOf, partsIn } from "../parsing.ts";
 
 /** @throws InputError for a part that is there and cannot be read, by its name */
 export function tableOfShape(shape: Part, where: string): DescribedTable {

@@ -1,7 +1,6 @@
 /** Tables of a CloudFormation template: written by hand, for SAM, or synthesised by the CDK. */
 
-import { isObject } from "../parsing.ts";
-import { type Part, partOf, partsIn } from "../parsing.ts";
+import { isObject, type Part, partOf, partsIn } from "../parsing.ts";
 
 /** A table in the shape of the API, and the name by which its file knows it. */
 export interface FoundTable {
@@ -78,7 +77,6 @@ function throughputOf(writes: Part, reads: Part): Part {
     OnDemandThroughput: most,
   };
 }
-
 
 type Resolve = (value: unknown) => unknown;
 

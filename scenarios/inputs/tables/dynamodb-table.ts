@@ -12,8 +12,12 @@ import {
   indexTable,
   type TableSpec,
 } from "../../../sim/systems/dynamodb/tables.ts";
+import type {
+  DescribedCapacity,
+  DescribedIndex,
+  DescribedTable,
+} from "../../engine/described-table.ts";
 import type { Tenant } from "../../engine/scenario.ts";
-import type { DescribedCapacity, DescribedIndex, DescribedTable } from "../../engine/described-table.ts";
 
 /** Of an attribute that an index takes, name and value; nobody's description says it. */
 const attributeBytes = 100;

@@ -21,7 +21,11 @@ export const expected =
  * @param from the name of the input, for error messages
  * @throws InputError if the text defines no table
  */
-export function findTables(text: string, from: string, loadYaml: YamlLoader): readonly FoundTable[] {
+export function findTables(
+  text: string,
+  from: string,
+  loadYaml: YamlLoader,
+): readonly FoundTable[] {
   const document = documentIn(text, loadYaml);
   const found = document === undefined ? [] : tablesIn(document);
   if (found.length === 0) throw new InputError(`${from} ${whyNone(text, document)}`);

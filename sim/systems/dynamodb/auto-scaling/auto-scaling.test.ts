@@ -1,8 +1,8 @@
 import test from "ava";
 import myTable from "../../../../scenarios/catalog/general/my-table.ts";
+import type { DescribedTable } from "../../../../scenarios/engine/described-table.ts";
 import { underToldLoad } from "../../../../scenarios/engine/overrides/workload-overrides.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
-import type { DescribedTable } from "../../../../scenarios/engine/described-table.ts";
 import { seconds } from "../../../kernel/time.ts";
 
 /** Ten minutes in one: as much as is published, at a tenth. */

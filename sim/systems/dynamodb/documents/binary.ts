@@ -12,3 +12,11 @@ export function hexOf(base64: string): string {
   for (let index = 0; index < bytes.length; index += 1) hex += hexDigits[bytes.charCodeAt(index)];
   return hex;
 }
+
+const base64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
+export const isBase64 = (text: string): boolean => base64.test(text);
+
+/** Bytes that valid base64 stands for. */
+export const base64Bytes = (text: string): number =>
+  (text.length / 4) * 3 - (text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0);

@@ -3,8 +3,8 @@
  * list and map takes 3, and one for each of its elements.
  */
 
-import { base64Bytes } from "../../../parts/attribute-value.ts";
 import { utf8Length } from "../../../parts/utf8.ts";
+import { base64Bytes } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 
 export function documentSize(document: Document): number {

@@ -4,7 +4,7 @@
  */
 
 import { assertNever } from "../../../kernel/assert.ts";
-import { decimalOf } from "../../../parts/attribute-value.ts";
+import { decimalOf } from "../../../parts/decimal.ts";
 import { orderedText } from "../../../parts/ordered-text.ts";
 import { hexOf } from "./binary.ts";
 import type { AttributeValue } from "./document.ts";

@@ -3,7 +3,7 @@
  * API gives them back. Texts equal as numbers are equal as texts.
  */
 
-import { canonicalNumber, decimalOf } from "../../../parts/attribute-value.ts";
+import { canonicalNumber, decimalOf } from "../../../parts/decimal.ts";
 
 const plain = /^(?:0|-?[1-9]\d{0,37})$/;
 /** Exact as a number of JavaScript, and so is the sum of two. */

@@ -3,8 +3,8 @@
  * API's is refused as it is there, at whatever depth.
  */
 
-import { isBase64 } from "../../../parts/attribute-value.ts";
 import { nestingLimit } from "../../../parts/item-size.ts";
+import { isBase64 } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import { spelledNumber } from "./number.ts";
 import { setAttribute } from "./path.ts";

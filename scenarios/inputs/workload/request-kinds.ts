@@ -1,9 +1,9 @@
 /** Kinds of requests as they are typed: "query", "put=1,delete=2", "transact-update". */
 
-import type { ToldRequests } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { MixKind } from "../../../sim/client/workload/mix.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
+import type { ToldRequests } from "../../engine/overrides/workload-overrides.ts";
 
 const kinds: Readonly<Record<string, MixKind>> = {
   get: "get",

@@ -1,4 +1,4 @@
-import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
+import type { Trace, TraceRecord } from "../../sim/kernel/trace/trace.ts";
 
 /** Which records of a trace to write. */
 export interface Interval {

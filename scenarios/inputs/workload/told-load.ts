@@ -1,5 +1,3 @@
-import type { RatePart, ToldLoad } from "../../../scenarios/engine/overrides/workload-overrides.ts";
-import type { DescribedScaling, DescribedUpdate } from "../../../scenarios/engine/described-table.ts";
 import {
   hotSpot,
   type KeyChoice,
@@ -18,7 +16,9 @@ import {
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
+import type { DescribedScaling, DescribedUpdate } from "../../engine/described-table.ts";
+import type { RatePart, ToldLoad } from "../../engine/overrides/workload-overrides.ts";
+import { InputError } from "../parsing.ts";
 import { parseBytes, parseCount, parseRate, parseShare } from "./quantities.ts";
 import { readRequests, requestKinds } from "./request-kinds.ts";
 import { readFunction } from "./stream-function.ts";
@@ -33,17 +33,17 @@ export interface Told {
   readonly table: TableQuantities;
 }
 
-/** @throws UsageError for a flag whose text says no such quantity */
+/** @throws InputError for a flag whose text says no such quantity */
 export function readTold(texts: LoadTexts): Told {
   const told = { load: {} as Record<string, unknown>, table: {} as Record<string, unknown> };
   for (const [name, text] of Object.entries(texts)) {
     const read = Object.hasOwn(readers, name) ? readers[name as keyof typeof readers] : undefined;
     if (read === undefined) {
-      throw new UsageError(`unknown load "${name}"${didYouMean(name, Object.keys(readers))}`);
+      throw new InputError(`unknown load "${name}"${didYouMean(name, Object.keys(readers))}`);
     }
     const value = read(text);
     if (value === undefined) {
-      throw new UsageError(`${flagOf(name)} is "${text}": expected ${expected[name as Name]}`);
+      throw new InputError(`${flagOf(name)} is "${text}": expected ${expected[name as Name]}`);
     }
     told[name in tableReaders ? "table" : "load"][name] = value;
   }

@@ -1,7 +1,7 @@
 /** What DynamoDB offers against what a load suffered, as flags that the same run is tried with. */
 
-import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
-import type { LoadTexts } from "../../options/workload/told-load.ts";
+import type { DescribedTable } from "../engine/described-table.ts";
+import type { LoadTexts } from "../inputs/workload/told-load.ts";
 
 export interface Cure {
   readonly what: string;

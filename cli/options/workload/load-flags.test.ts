@@ -2,9 +2,9 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
+import { withQuantities } from "../../../scenarios/inputs/workload/table-quantities.ts";
+import { readTold } from "../../../scenarios/inputs/workload/told-load.ts";
 import { desk } from "../../commands.test-helper.ts";
-import { withQuantities } from "./table-quantities.ts";
-import { readTold } from "./told-load.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 

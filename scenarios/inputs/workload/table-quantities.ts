@@ -5,7 +5,7 @@ import type {
   DescribedScaling,
   DescribedTable,
   DescribedUpdate,
-} from "../../../scenarios/engine/described-table.ts";
+} from "../../engine/described-table.ts";
 
 /** What flags say of a table, beside or in place of a file. */
 export interface TableQuantities {

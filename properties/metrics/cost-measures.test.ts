@@ -1,8 +1,7 @@
 import test from "ava";
-import type { Operation } from "../sim/client/history.ts";
-import { bill } from "./bill.ts";
-import { provisionedBill } from "./provisioned-bill.ts";
-import { readSample } from "./samples/read-sample.test-helper.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { readSample } from "../samples/read-sample.test-helper.ts";
+import { bill, provisionedBill } from "./cost-measures.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;
 

@@ -1,4 +1,4 @@
-import type { Operation } from "../../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 import { type ExportFormat, ednOf, foundBy, openUpdate, type Told } from "./export-format.ts";
 
 /**

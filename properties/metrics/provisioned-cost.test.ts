@@ -1,9 +1,9 @@
 import test from "ava";
-import type { Operation } from "../sim/client/history.ts";
-import { at, seconds } from "../sim/kernel/time.ts";
-import { breakEvenUtilisation } from "../sim/parts/prices.ts";
-import { provisionedBill } from "./provisioned-bill.ts";
-import { readSample } from "./samples/read-sample.test-helper.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { at, seconds } from "../../sim/kernel/time.ts";
+import { breakEvenUtilisation } from "../../sim/parts/prices.ts";
+import { readSample } from "../samples/read-sample.test-helper.ts";
+import { provisionedBill } from "./cost-measures.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;
 

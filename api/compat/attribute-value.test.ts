@@ -1,15 +1,15 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { type AttributeValue, canonicalNumber, whyRefuseNumber } from "./attribute-value.ts";
+import { canonicalNumber } from "../../sim/parts/decimal.ts";
+import { itemSizeLimit, numberSize, storedBytes } from "../../sim/parts/item-size.ts";
 import {
+  type AttributeValue,
   itemSize,
-  itemSizeLimit,
-  numberSize,
-  storedBytes,
   valueSize,
   whyRefuseItem,
   whyRefuseKey,
-} from "./item-size.ts";
+  whyRefuseNumber,
+} from "./attribute-value.ts";
 
 const s = (value: string): AttributeValue => ({ kind: "S", value });
 const n = (value: string): AttributeValue => ({ kind: "N", value });

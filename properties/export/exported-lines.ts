@@ -1,9 +1,9 @@
-import { partsByItem } from "../../../properties/histories/by-item.ts";
-import { requestsOf, singly } from "../../../properties/histories/singly.ts";
-import { isPaged, isWeak, type Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
-import { historyEntries } from "../../run-store/history-lines.ts";
+import { isPaged, isWeak, type Operation } from "../../sim/client/history.ts";
+import type { RequestId } from "../../sim/client/operation.ts";
+import { partsByItem } from "../histories/by-item.ts";
+import { requestsOf, singly } from "../histories/singly.ts";
 import type { ExportFormat, Told } from "./export-format.ts";
+import { historyEntries } from "./history-lines.ts";
 
 /** A history in another format, and what is not in it. */
 export interface Exported {

@@ -1,7 +1,7 @@
 /** `--function`: what a Lambda function's event source mapping says, such as "batch=500,window=5s,bisect". */
 
-import type { DescribedReader } from "../../../scenarios/engine/described-table.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import type { DescribedReader } from "../../engine/described-table.ts";
 import { parseCount } from "./quantities.ts";
 
 const kinds = ["insert", "modify", "remove", "expired"] as const;

@@ -1,4 +1,4 @@
-import type { Operation } from "../../../sim/client/history.ts";
+import type { Operation } from "../../sim/client/history.ts";
 
 /** What one of our operations is in somebody else's words. */
 export interface Told {

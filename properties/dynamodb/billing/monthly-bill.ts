@@ -5,52 +5,24 @@ import {
   type Chargeable,
   commitments,
   gigabytesOf,
+  northVirginia,
   type PriceList,
-} from "../sim/parts/prices.ts";
-import type { BoughtCapacity, Purpose, Usage } from "./usage.ts";
+} from "../../../sim/parts/prices.ts";
+import type {
+  Bills,
+  BothWays,
+  CaseBill,
+  Committed,
+  MonthlyBill,
+  MonthlyLine,
+  RegionalPrices,
+  Usage,
+} from "../../bills.ts";
+
+export const usualPrices: RegionalPrices = { region: "us-east-1", list: northVirginia };
 
 /** As AWS's own calculator has it. */
 const hoursOfMonth = 730;
-
-export interface MonthlyBill {
-  readonly lines: readonly MonthlyLine[];
-  /** Provisioned capacity that nobody used, $ a month. */
-  readonly unused: number;
-  /** $ */
-  readonly month: BothWays;
-  /** The run's share of the month, $. */
-  readonly run: BothWays;
-  /** The month for who commits to it, $; only what is cheaper than without. */
-  readonly committed: readonly Committed[];
-  readonly capacity: BoughtCapacity;
-  /** Of provisioned capacity, by price: the share that is used, and that at which both ways cost the same. */
-  readonly use: { readonly now: number; readonly breakEven: number };
-}
-
-export interface Committed {
-  readonly what: string;
-  /** Absent: it is not for tables on demand, or saves nothing. */
-  readonly onDemand?: number;
-  readonly provisioned?: number;
-}
-
-export interface BothWays {
-  readonly onDemand: number;
-  readonly provisioned: number;
-}
-
-/** Costs are of a month, $. */
-export interface MonthlyLine extends BothWays {
-  readonly what: Purpose | "storage" | "stream reads";
-  /** The index that it is about; absent: a table, or several indexes. */
-  readonly of?: string;
-  readonly unit: "write units" | "read units" | "GB" | "calls";
-  /** Units of the run; storage is what it left. */
-  readonly run: number;
-  readonly month: number;
-  /** Names of the prices in it. */
-  readonly pricedBy: readonly Chargeable[];
-}
 
 /** Absent: nothing was used, so there is no load to go on with. */
 export function monthlyBill(usage: Usage, prices: PriceList): MonthlyBill | undefined {
@@ -172,3 +144,31 @@ function otherLines(
 
 const sumOf = (lines: readonly BothWays[], way: keyof BothWays): number =>
   lines.reduce((total, line) => total + line[way], 0);
+
+/** Of a case's recording, what its bill is made from. */
+interface Used {
+  readonly result: { readonly name: string };
+  readonly usage?: Usage;
+}
+
+export function billsOf(recordings: readonly Used[], { region, list }: RegionalPrices): Bills {
+  const cases = recordings.flatMap(({ result, usage }): readonly CaseBill[] => {
+    const bill = usage && monthlyBill(usage, list);
+    if (bill === undefined) return [];
+    const { throttled, attempts, untold } = usage!;
+    return [{ case: result.name, ...bill, throttled, attempts, untold }];
+  });
+  const used = new Set(cases.flatMap(({ lines }) => lines.flatMap(({ pricedBy }) => pricedBy)));
+  const seen = [...used]
+    .map((name) => list[name].asOf)
+    .sort((one, other) => (one < other ? -1 : 1));
+  const free = [...used].filter((name) => list[name].free > 0);
+  return {
+    region,
+    pricesFrom: seen[0] ?? "",
+    pricesTo: seen.at(-1) ?? "",
+    free: Object.fromEntries(free.map((name) => [name, list[name].free])),
+    notIncluded: ["backups", "data transfer"],
+    cases,
+  };
+}

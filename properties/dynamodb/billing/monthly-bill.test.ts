@@ -1,7 +1,7 @@
 import test from "ava";
-import { northVirginia } from "../sim/parts/prices.ts";
+import { northVirginia } from "../../../sim/parts/prices.ts";
+import type { Usage } from "../../bills.ts";
 import { monthlyBill } from "./monthly-bill.ts";
-import type { Usage } from "./usage.ts";
 
 const hour = 3_600_000_000;
 const gigabyte = 1_073_741_824;

@@ -1,0 +1,29 @@
+/** `quorate/tools`: the input parsers, capacity advice and exporters that the command line uses. */
+
+export {
+  type ParseTableOptions,
+  parseTable,
+  parseTables,
+  type TableDefinition,
+} from "../aws/table-definition.ts";
+export { elle } from "../properties/export/elle.ts";
+export type { ExportFormat } from "../properties/export/export-format.ts";
+export {
+  type Exported as ExportedHistory,
+  exported as exportHistory,
+} from "../properties/export/exported-lines.ts";
+export { jepsenEdn } from "../properties/export/jepsen-edn.ts";
+export { porcupine } from "../properties/export/porcupine.ts";
+export { shivizLines as exportShiviz } from "../properties/export/shiviz.ts";
+export {
+  type AdviceOptions,
+  adviseOnCapacity,
+  type CapacityAdvice,
+  type TestedFix,
+} from "../scenarios/capacity/advice.ts";
+export type { DescribedTable } from "../scenarios/engine/described-table.ts";
+export { metricsAsLog } from "../scenarios/inputs/metrics/metrics-as-log.ts";
+export { type Metrics, readMetrics } from "../scenarios/inputs/metrics/metrics-file.ts";
+export { InputError } from "../scenarios/inputs/parsing.ts";
+export { readLogText, readRequestLog } from "../scenarios/inputs/request-log/read-log.ts";
+export type { RecordedLog } from "../sim/client/request-log/recorded-log.ts";

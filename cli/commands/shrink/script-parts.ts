@@ -2,10 +2,10 @@
 
 import * as v from "valibot";
 import { drawKinds, windowLength } from "../../../scenarios/engine/shrinking/draw.ts";
+import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import {
   count,
   flag,
-  isObject,
   listOf,
   objectOf,
   oneOfThese,

@@ -1,0 +1,142 @@
+/** The validation shared by every `--table` flag: the rules of the simulated `CreateTable`. */
+
+import { createRequire } from "node:module";
+import type { DescribedTable } from "../scenarios/engine/described-table.ts";
+import { InputError, type Part, partOf, partsIn } from "../scenarios/inputs/parsing.ts";
+import { nameIn, tableOfShape } from "../scenarios/inputs/tables/api-shape.ts";
+import { chosenOf, findTables } from "../scenarios/inputs/tables/find-tables.ts";
+import { ApiError } from "./operations/api-error.ts";
+import { holdToConstraints } from "./operations/shapes/constraints.ts";
+import { readRequest } from "./operations/shapes/read.ts";
+import { type Asked, requests } from "./operations/shapes/requests.ts";
+import { checkKeys } from "./operations/tables/key-schema.ts";
+
+/** A validated table, in the two forms that the simulator uses. */
+export interface TableDefinition {
+  /** The input of capacity simulations: `quorate run` and `quorate advise`. */
+  readonly described: DescribedTable;
+  /** The input of the simulated API: `quorate serve` and the `tables` option of `quorate/aws`. */
+  readonly request: Part;
+}
+
+export interface ParseTableOptions {
+  /** The name of the input in error messages, such as its file name. */
+  readonly from?: string;
+  /** Selects one table by its name or by its logical ID in the template. */
+  readonly name?: string | undefined;
+}
+
+const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml");
+
+/**
+ * Parses one table from `describe-table` output, a CloudFormation template, a Terraform plan or a
+ * NoSQL Workbench model.
+ *
+ * @throws InputError if the table is invalid, or if there are several and `name` selects none
+ */
+export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
+  const { from = "the input", name } = options;
+  return validateTable(chosenOf(findTables(text, from, loadYaml), from, name).shape, from);
+}
+
+/** Like `parseTable`, but returns every table unless `name` selects one. */
+export function parseTables(
+  text: string,
+  options: ParseTableOptions = {},
+): readonly TableDefinition[] {
+  const { from = "the input", name } = options;
+  if (name !== undefined) return [parseTable(text, options)];
+  return findTables(text, from, loadYaml).map(({ shape }) => validateTable(shape, from));
+}
+
+/** @throws InputError with DynamoDB's message for a table that it would reject */
+function validateTable(shape: Part, file: string): TableDefinition {
+  const described = tableOfShape(shape, file);
+  const request: Part = {
+    ...shape,
+    TableName: resolveName(shape.TableName) ?? described.name,
+    GlobalSecondaryIndexes: normalizeIndexes(shape.GlobalSecondaryIndexes),
+    LocalSecondaryIndexes: normalizeIndexes(shape.LocalSecondaryIndexes),
+    ...(partOf(shape.StreamSpecification).StreamEnabled === false && {
+      StreamSpecification: undefined,
+    }),
+  };
+  try {
+    validateSchema(JSON.parse(JSON.stringify(request, fillParameter)) as Part);
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    throw new InputError(`${file}, table ${described.name}: ${error.message}`);
+  }
+  return { described, request };
+}
+
+const sampleValues: Part = {
+  AttributeType: "S",
+  BillingMode: "PROVISIONED",
+  NonKeyAttributes: ["attribute"],
+  ProjectionType: "ALL",
+  StreamViewType: "KEYS_ONLY",
+};
+
+/** A template parameter without a default does not make a table invalid, so it gets a valid value. */
+function fillParameter(field: string, value: unknown): unknown {
+  const [name = ""] = Object.keys(partOf(value));
+  if (name !== "Ref" && !name.startsWith("Fn::")) return value;
+  return sampleValues[field] ?? JSON.stringify(value);
+}
+
+/** Removes the placeholders that only a deployed stack could fill in. */
+const resolveName = (name: unknown): string | undefined =>
+  typeof name === "string" && !name.includes("${") ? name : nameIn(name);
+
+/** Tools write an empty list where the API wants the field left out. */
+const omitEmpty = (list: unknown): unknown =>
+  Array.isArray(list) && list.length === 0 ? undefined : list;
+
+function normalizeIndexes(indexes: unknown): unknown {
+  const normalized = partsIn(indexes).map((index, position) => {
+    const { ProjectionType = "ALL", NonKeyAttributes } = partOf(index.Projection);
+    return {
+      ...index,
+      IndexName: resolveName(index.IndexName) ?? `index-${position + 1}`,
+      Projection: { ProjectionType, NonKeyAttributes: omitEmpty(NonKeyAttributes) },
+    };
+  });
+  return omitEmpty(normalized);
+}
+
+/** Capacity is validated by `tableOfShape`. Tags and the like may depend on the stack, and are left out. */
+function validateSchema(table: Part): void {
+  const [globals = [], locals = []] = [
+    table.GlobalSecondaryIndexes,
+    table.LocalSecondaryIndexes,
+  ].map((indexes) =>
+    partsIn(indexes).map(({ IndexName, KeySchema, Projection }) => ({
+      IndexName,
+      KeySchema,
+      Projection,
+    })),
+  );
+  const keys = [table, ...globals, ...locals].flatMap(({ KeySchema }) => partsIn(KeySchema));
+  const parsed = readRequest(requests.CreateTable, {
+    TableName: table.TableName,
+    KeySchema: table.KeySchema,
+    BillingMode: table.BillingMode,
+    // A capacity simulation does not need the types of the keys.
+    AttributeDefinitions:
+      omitEmpty(table.AttributeDefinitions) ??
+      keys.map(({ AttributeName }) => ({ AttributeName, AttributeType: "S" })),
+    GlobalSecondaryIndexes: omitEmpty(globals),
+    LocalSecondaryIndexes: omitEmpty(locals),
+    StreamSpecification: table.StreamSpecification && {
+      ...partOf(table.StreamSpecification),
+      StreamEnabled: true,
+    },
+  });
+  holdToConstraints(requests.CreateTable, parsed);
+  const request = parsed as Asked<"CreateTable">;
+  checkKeys(request.KeySchema, request.AttributeDefinitions, {
+    globals: request.GlobalSecondaryIndexes,
+    locals: request.LocalSecondaryIndexes,
+  });
+}

@@ -46,7 +46,7 @@ module.exports = {
     only(
       "faults-know-the-kernel-alone",
       "^sim/faults/",
-      ["^sim/faults/", "^sim/kernel/", "^sim/parts/(setting|duration-text)\\.ts$"],
+      ["^sim/faults/", "^sim/kernel/", "^sim/parts/(setting|duration-text|nearest)\\.ts$"],
       "Faults name machines, zones and links, never a system.",
     ),
     {

@@ -9,8 +9,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { bugsOf } from "../cli/commands/bugs/bug-catalogs.ts";
 import type { Summary } from "../cli/commands/sweep/summary.ts";
-import { didYouMean } from "../cli/nearest.ts";
 import { fuzzGenerators } from "../scenarios/engine/fuzz/databases.ts";
+import { didYouMean } from "../sim/parts/nearest.ts";
 
 const cpuSecondsPerBug = 30;
 

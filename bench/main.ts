@@ -4,8 +4,8 @@
  */
 
 import { parseArgs } from "node:util";
-import { didYouMean } from "../cli/nearest.ts";
 import { paintFor, widthOf } from "../cli/terminal/terminal.ts";
+import { didYouMean } from "../sim/parts/nearest.ts";
 import type { Benchmark, Figure } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { measuredApart } from "./measured-apart.ts";

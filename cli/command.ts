@@ -1,7 +1,7 @@
 import { Command, type CommanderError } from "commander";
+import { didYouMean } from "../sim/parts/nearest.ts";
 import type { ExitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
-import { didYouMean } from "./nearest.ts";
 import { UsageError } from "./usage-error.ts";
 
 /** A command's file exports one of these. `done` is told the exit code. */

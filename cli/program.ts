@@ -1,4 +1,5 @@
 import { CommanderError } from "commander";
+import { didYouMean } from "../sim/parts/nearest.ts";
 import { listedScenarios } from "./catalog/scenario-index.ts";
 import { ownMistake } from "./catalog/user-scenario/mistake.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
@@ -6,7 +7,6 @@ import { command, examples } from "./command.ts";
 import { commands } from "./commands.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
-import { didYouMean } from "./nearest.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
 import { isSystemError, systemReason, UsageError } from "./usage-error.ts";

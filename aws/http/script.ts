@@ -1,10 +1,10 @@
 /** What a script does to a served Region, and when. */
 
-import { closest } from "fastest-levenshtein";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { suggestNearest } from "../../sim/parts/nearest.ts";
 
 export interface Step {
   /** Virtual time since the server began. */
@@ -35,9 +35,7 @@ function stepOf(data: unknown, index: number): Step {
   const { at, faults, skip, heal } = data as Readonly<Record<string, unknown>>;
   const unknown = Object.keys(data).find((name) => !fields.includes(name));
   if (unknown !== undefined) {
-    throw new RangeError(
-      `${where}: there is no "${unknown}"; the nearest is "${closest(unknown, fields)}"`,
-    );
+    throw new RangeError(`${where}: there is no "${unknown}"; ${suggestNearest(unknown, fields)}`);
   }
   if (faults === undefined && skip === undefined && heal === undefined) {
     throw new RangeError(`${where} does nothing: expected "faults", "skip" or "heal"`);

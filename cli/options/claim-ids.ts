@@ -1,5 +1,5 @@
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
-import { nearest } from "../nearest.ts";
+import { nearest } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
 export interface AskedClaim {

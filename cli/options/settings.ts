@@ -3,8 +3,8 @@ import { prepare } from "../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { SettingShown } from "../../sim/parts/setting.ts";
-import { didYouMean } from "../nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Texts by the name of the setting; a client's setting is named "client.timeout". */

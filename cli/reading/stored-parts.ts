@@ -4,7 +4,7 @@
  */
 
 import * as v from "valibot";
-import { didYouMean } from "../nearest.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
 /**

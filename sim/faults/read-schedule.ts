@@ -1,4 +1,4 @@
-import { closest } from "fastest-levenshtein";
+import { suggestNearest } from "../parts/nearest.ts";
 import type { FaultSpec } from "./schedule.ts";
 import { type Shape, specFrom } from "./shape.ts";
 import { type Kind, kinds, shapes } from "./shapes.ts";
@@ -33,8 +33,7 @@ export function kindOf(name: unknown, where: string): Kind {
       `${where}: "kind" is ${shown(name)}; expected one of ${kinds.join(", ")}.`,
     );
   }
-  const nearest = closest(name, kinds);
-  throw new RangeError(`${where}: there is no kind "${name}"; the nearest is "${nearest}".`);
+  throw new RangeError(`${where}: there is no kind "${name}"; ${suggestNearest(name, kinds)}.`);
 }
 
 const shown = (data: unknown): string => JSON.stringify(data) ?? "missing";

@@ -1,4 +1,4 @@
-import { closest } from "fastest-levenshtein";
+import { suggestNearest } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
 
 /** One kind of fault, documented: what it does, where it comes from, and its fields. */
@@ -44,9 +44,7 @@ export function specFrom<Spec extends { readonly kind: string }>(
 function refuseUnknown(given: readonly string[], known: readonly string[], where: string): void {
   for (const name of given) {
     if (name === "kind" || known.includes(name)) continue;
-    throw new RangeError(
-      `${where}: there is no field "${name}"; the nearest is "${closest(name, known)}".`,
-    );
+    throw new RangeError(`${where}: there is no field "${name}"; ${suggestNearest(name, known)}.`);
   }
 }
 

@@ -1,4 +1,4 @@
-import { closest } from "fastest-levenshtein";
+import { nearest, oneOf } from "../parts/nearest.ts";
 import type { Field } from "./field.ts";
 import { kindOf } from "./read-schedule.ts";
 import type { FaultSpec } from "./schedule.ts";
@@ -36,7 +36,9 @@ function refuseName(
   const known = { machine: machines, zone: zones, place: [...zones, ...machines] }[what];
   if (known.includes(given)) return;
   const kind = what === "place" ? "machine or zone" : what;
-  const hint = known.length === 0 ? "there is none" : `the nearest is "${closest(given, known)}"`;
+  const near = nearest(given, known);
+  const choice = near === undefined ? oneOf(known) : `the nearest is "${near}"`;
+  const hint = known.length === 0 ? "there is none" : choice;
   throw new RangeError(`${where} names "${given}"; expected a ${kind} that exists: ${hint}.`);
 }
 

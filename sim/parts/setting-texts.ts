@@ -3,7 +3,7 @@
  * switched on in the same way, by `bug=name` or `bug=one,other`.
  */
 
-import { distance } from "fastest-levenshtein";
+import { didYouMean } from "./nearest.ts";
 import { type SettingShown, type Settings, shownSettings } from "./setting.ts";
 
 /** Each mistake, and the property that must catch it. */
@@ -61,11 +61,6 @@ function known(bug: string, mistakes: Mistakes): string {
 }
 
 function unknown(what: string, name: string, names: readonly string[]): RangeError {
-  const byDistance = [...names].sort(
-    (left, right) => distance(name, left) - distance(name, right) || (left < right ? -1 : 1),
-  );
-  const [nearest] = byDistance;
-  if (nearest === undefined)
-    return new RangeError(`unknown ${what} "${name}": this system has none`);
-  return new RangeError(`unknown ${what} "${name}": did you mean ${nearest}?`);
+  if (names.length === 0) return new RangeError(`unknown ${what} "${name}": this system has none`);
+  return new RangeError(`unknown ${what} "${name}"${didYouMean(name, names.toSorted())}`);
 }

@@ -4,9 +4,9 @@
  * settings panel, and the parser of `--set name=value`.
  */
 
-import { closest } from "fastest-levenshtein";
 import { type Duration, minutes } from "../kernel/time.ts";
 import { formatDuration, parseDuration } from "./duration-text.ts";
+import { nearestSuffix } from "./nearest.ts";
 
 interface Documented<T> {
   readonly default: T;
@@ -115,8 +115,7 @@ export const choice = <Word extends string>(
   parse(text) {
     const value = about.words.find((word) => word === text);
     if (value !== undefined) return { value };
-    const nearest = closest(text, about.words);
-    return { expected: `one of ${about.words.join(", ")}; the nearest is ${nearest}` };
+    return { expected: `one of ${about.words.join(", ")}${nearestSuffix(text, about.words)}` };
   },
 });
 

@@ -84,7 +84,7 @@ const wrong: readonly (readonly [string, string, RegExp])[] = [
   [
     "a promise of no kind",
     mine.replace("acknowledgedWritesSurvive)]", '{ kind: "histori", name: "p" })]'),
-    /The property "p" has the kind "histori"; the nearest that exists is "history"/,
+    /The property "p" has the kind "histori"; the nearest is "history"/,
   ],
   [
     "a judge that fails while it runs",

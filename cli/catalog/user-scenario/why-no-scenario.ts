@@ -1,5 +1,5 @@
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { oneOf } from "../../nearest.ts";
+import { oneOf } from "../../../sim/parts/nearest.ts";
 
 /** What keeps a value of the user's from being a scenario, to go behind its file's name. */
 export function whyNoScenario(

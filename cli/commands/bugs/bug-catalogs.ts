@@ -6,7 +6,7 @@ import type {
   BugCatalogue,
   InjectedBug,
 } from "../../../scenarios/engine/bug-search/injected-bug.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** A bug, and the system that has it. */

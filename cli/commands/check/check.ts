@@ -4,10 +4,10 @@ import { type ModelName, models } from "../../../properties/stored/chosen-model.
 import { type Level, levels } from "../../../properties/stored/judged-transactions.ts";
 import { type Format, formats } from "../../../properties/stored/recognised.ts";
 import { worst } from "../../../scenarios/engine/runner/judge.ts";
+import { nearest } from "../../../sim/parts/nearest.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { nearest } from "../../nearest.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { type Paint, paintFor, widthOf } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";

@@ -8,7 +8,7 @@ import {
 } from "../../../scenarios/comparison/systems.ts";
 import { isSound } from "../../../scenarios/engine/overrides/under-random-faults.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**

@@ -1,8 +1,8 @@
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { listedScenarios } from "../../catalog/scenario-index.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 interface Command {

@@ -5,9 +5,9 @@ import {
 import { fuzzGenerators } from "../../../scenarios/engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { nearest } from "../../../sim/parts/nearest.ts";
 import { exportedBy, importOwn, loadOwn, validateOwn } from "../../catalog/user-scenario/load.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
-import { nearest } from "../../nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /**

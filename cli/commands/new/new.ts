@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
+import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean, oneOf } from "../../nearest.ts";
 import { quoted } from "../../run-store/replay-command.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 import { protocolStart } from "./protocol-template.ts";

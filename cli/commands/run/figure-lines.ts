@@ -1,6 +1,6 @@
 import { valueText } from "../../../properties/number-text.ts";
 import type { RunResult } from "../../../properties/result.ts";
-import { nearest } from "../../nearest.ts";
+import { nearest } from "../../../sim/parts/nearest.ts";
 
 /** The figures that were asked for, each with its name; of several cases, a line for each that has it. */
 export function figureLines(

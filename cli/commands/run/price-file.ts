@@ -2,9 +2,9 @@
 
 import { resolve } from "node:path";
 import type { RegionalPrices } from "../../../properties/bills.ts";
+import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean, oneOf } from "../../nearest.ts";
 import { isObject, parseJson } from "../../reading/stored-parts.ts";
 import { readText } from "../../reading/text-file.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";

@@ -169,7 +169,7 @@ test("a script moves the clock at its time, or says which step is wrong", async 
   const wrong = await type("serve", "--script", "script.json");
   t.regex(
     wrong.err,
-    /cannot use the script script.json: step 1: there is no "leap"; the nearest is/,
+    /cannot use the script script.json: step 1: there is no "leap"; expected at, /,
   );
 });
 

@@ -6,7 +6,7 @@ import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
 import { scriptedScenario } from "../../../scenarios/engine/shrinking/scripted-scenario.ts";
 import { isBreach, scriptOptions } from "../../../scenarios/engine/shrinking/trial.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { scenarioAsked } from "../../options/scenario-asked.ts";
 import { checkChanges } from "../../options/settings.ts";
 import { UsageError } from "../../usage-error.ts";

@@ -15,13 +15,13 @@ import {
 } from "../../../reports/site/site-page.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { listedScenarios } from "../../catalog/scenario-index.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";

@@ -6,8 +6,8 @@ import { mostSamples } from "../../../scenarios/validation/model.ts";
 import { models } from "../../../scenarios/validation/models.ts";
 import type { Figure, Row } from "../../../scenarios/validation/row.ts";
 import { configOf, type Parameters } from "../../../scenarios/validation/validate.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
 import {
   count,
   isObject,

@@ -17,7 +17,7 @@ import {
 } from "../../../sim/client/workload/sort-keys.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
-import { didYouMean } from "../../nearest.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseBytes, parseCount, parseRate, parseShare } from "./quantities.ts";
 import { readRequests, requestKinds } from "./request-kinds.ts";

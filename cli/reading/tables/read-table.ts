@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { countOf } from "../../../properties/number-text.ts";
 import type { DescribedTable } from "../../../scenarios/inputs/tables/table.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import type { Io } from "../../io.ts";
-import { didYouMean } from "../../nearest.ts";
 import { systemReason, UsageError } from "../../usage-error.ts";
 import { kindOf } from "../file-kind.ts";
 import { isObject, jsonIn } from "../stored-parts.ts";

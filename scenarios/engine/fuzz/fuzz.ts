@@ -1,10 +1,10 @@
-import { closest } from "fastest-levenshtein";
 import {
   EvidenceTotals,
   explainEmptySearch,
   type SearchEvidence,
   seedEvidence,
 } from "../../../properties/evidence.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { BrokenPromise } from "../testing/broken-promise.ts";
 import { checkSeed, listSeeds, type SeedOptions } from "../testing/every-seed-holds.ts";
 import { type CustomTarget, customGenerator } from "./custom-target.ts";
@@ -73,7 +73,5 @@ export function fuzz(target: string | CustomTarget, options: FuzzOptions = {}): 
 function findGenerator(name: string): FuzzGenerator {
   const generator = fuzzGenerators.get(name);
   if (generator !== undefined) return generator;
-  throw new RangeError(
-    `unknown system "${name}": did you mean ${closest(name, [...fuzzGenerators.keys()])}?`,
-  );
+  throw new RangeError(`unknown system "${name}"${didYouMean(name, [...fuzzGenerators.keys()])}`);
 }

@@ -1,6 +1,6 @@
-import { closest } from "fastest-levenshtein";
 import type { Driver } from "../../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
+import { nearestSuffix } from "../../../sim/parts/nearest.ts";
 
 /** Throws a RangeError for a load that asks for a consistency, or for batches, that the system does not have. */
 export function refuseUnknownConsistency(
@@ -60,6 +60,6 @@ function refuse(complaint: string, asked: readonly string[], known: readonly str
   const expected =
     known.length === 0
       ? "expected none"
-      : `expected one of ${known.join(", ")}; the nearest is ${closest(unknown, known)}`;
+      : `expected one of ${known.join(", ")}${nearestSuffix(unknown, known)}`;
   throw new RangeError(`${complaint} "${unknown}": ${expected}`);
 }

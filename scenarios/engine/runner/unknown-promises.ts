@@ -1,5 +1,5 @@
-import { closest } from "fastest-levenshtein";
 import type { Property } from "../../../properties/property.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { Expectation } from "../scenario.ts";
 
 /** Throws a RangeError if a case expects something that nobody can judge: a sentence with the nearest kind. */
@@ -13,9 +13,8 @@ export function refuseUnknownPromises(expect: readonly Expectation[]): void {
     }
     const { kind, name } = property;
     if (kind !== undefined && kind in kinds) continue;
-    const nearest = closest(String(kind), Object.keys(kinds));
     throw new RangeError(
-      `The property "${name}" has the kind "${kind}"; the nearest that exists is "${nearest}".`,
+      `The property "${name}" has the kind "${kind}"; ${suggestNearest(String(kind), Object.keys(kinds))}.`,
     );
   }
 }

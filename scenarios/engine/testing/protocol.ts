@@ -1,4 +1,3 @@
-import { closest } from "fastest-levenshtein";
 import type { Guarantee } from "../../../properties/guarantee.ts";
 import { clientEnvironment } from "../../../properties/model-checker/client-environment.ts";
 import type { SmallGroup } from "../../../properties/system-checks.ts";
@@ -10,6 +9,7 @@ import {
 import type { Timing } from "../../../properties/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { Deployment, Plan, System } from "../../../sim/kernel/system.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { defaults, type Settings, shownSettings, type Values } from "../../../sim/parts/setting.ts";
 import { validateDeclarations } from "./validate-declarations.ts";
 
@@ -78,9 +78,8 @@ function read(system: string, table: Settings, changes: Readonly<Record<string, 
       if (name === "bug")
         throw new RangeError(`unknown bug "${text}": ${system} has no injected bugs`);
       const names = Object.keys(table);
-      const hint =
-        names.length === 0 ? `${system} has none` : `did you mean ${closest(name, names)}?`;
-      throw new RangeError(`unknown setting "${name}": ${hint}`);
+      const hint = names.length === 0 ? `: ${system} has none` : didYouMean(name, names);
+      throw new RangeError(`unknown setting "${name}"${hint}`);
     }
     const parsed = setting.parse(text);
     if ("value" in parsed) return [name, parsed.value];

@@ -1,6 +1,7 @@
-import { closest, distance } from "fastest-levenshtein";
+import { distance } from "fastest-levenshtein";
 import { type Guarantee, guaranteeKinds } from "../../../properties/guarantee.ts";
 import { defaultTiming, type Timing } from "../../../properties/timing.ts";
+import { didYouMean } from "../../../sim/parts/nearest.ts";
 
 const guaranteeFields: readonly (keyof Guarantee)[] = [
   "kind",
@@ -48,5 +49,5 @@ export function validateDeclarations(spec: {
 
 function requireKnown(what: string, name: string, valid: readonly string[]): void {
   if (!valid.includes(name))
-    throw new RangeError(`unknown ${what} "${name}": did you mean ${closest(name, valid)}?`);
+    throw new RangeError(`unknown ${what} "${name}"${didYouMean(name, valid)}`);
 }

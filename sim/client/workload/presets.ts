@@ -1,6 +1,6 @@
 /** Named workloads with published figures. */
 
-import { closest } from "fastest-levenshtein";
+import { suggestNearest } from "../../parts/nearest.ts";
 import { poisson } from "./arrivals.ts";
 import { type KeyChoice, latest, zipf } from "./keys.ts";
 import type { Mix } from "./mix.ts";
@@ -82,9 +82,6 @@ export const presets: readonly Preset[] = [
 export function preset(name: string): Preset {
   const found = presets.find((one) => one.name === name);
   if (found !== undefined) return found;
-  const nearest = closest(
-    name,
-    presets.map((one) => one.name),
-  );
-  throw new RangeError(`there is no workload "${name}"; the nearest is "${nearest}"`);
+  const names = presets.map((one) => one.name);
+  throw new RangeError(`there is no workload "${name}"; ${suggestNearest(name, names)}`);
 }

@@ -14,8 +14,7 @@ test("settings and mistakes can be given as texts, and wrong ones are refused in
   t.is(value("bug"), "age-from-the-newest-plan");
   t.throws(() => system.with({ remedy: "hope" }), {
     instanceOf: RangeError,
-    message:
-      'setting remedy cannot be "hope": expected one of none, compare-and-set; the nearest is none',
+    message: 'setting remedy cannot be "hope": expected one of none, compare-and-set',
   });
 });
 

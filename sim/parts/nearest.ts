@@ -13,11 +13,18 @@ export function nearest(given: string, valid: readonly string[]): string | undef
     const whole = name.toLowerCase();
     const last = whole.slice(whole.lastIndexOf(".") + 1);
     const away = Math.min(distance(folded, whole), distance(folded, last));
-    if (away < bestDistance) [best, bestDistance] = [name, away];
+    if (away < bestDistance && isRelated(folded, whole, away)) [best, bestDistance] = [name, away];
   }
   const tolerated = Math.max(2, Math.floor(given.length / 3));
   return bestDistance <= tolerated ? best : shortestWith(folded, valid);
 }
+
+/**
+ * Two edits turn almost any short word into another. If half of the letters must change, the names are
+ * related only if letters were swapped or left out, as in "rnu" for "run" and "ls" for "list".
+ */
+const isRelated = (given: string, name: string, edits: number): boolean =>
+  2 * edits < given.length || [...given].every((letter) => name.includes(letter));
 
 /** Short pieces must be right, longer ones may have a letter wrong in every four. */
 function shortestWith(piece: string, valid: readonly string[]): string | undefined {
@@ -43,6 +50,18 @@ const beginnings = (name: string): readonly string[] =>
 export function didYouMean(given: string, valid: readonly string[]): string {
   const name = nearest(given, valid);
   return name === undefined ? `: expected ${oneOf(valid)}` : `: did you mean ${name}?`;
+}
+
+/** A clause for an error message: `the nearest is "crash"`, or the valid names if none is close. */
+export function suggestNearest(given: string, valid: readonly string[]): string {
+  const name = nearest(given, valid);
+  return name === undefined ? `expected ${oneOf(valid)}` : `the nearest is "${name}"`;
+}
+
+/** Follows a list of all valid names: `; the nearest is java`, or nothing if none is close. */
+export function nearestSuffix(given: string, valid: readonly string[]): string {
+  const name = nearest(given, valid);
+  return name === undefined ? "" : `; the nearest is ${name}`;
 }
 
 /** "a, b or c"; past eight names only the count is worth saying. */

@@ -107,7 +107,10 @@ module.exports = {
       name: "ties-of-systems-keep-apart",
       comment: "Its bugs, with their reproduction scenarios, are in scenarios/systems/<name>/.",
       severity: "error",
-      from: { path: "^scenarios/systems/([^/.]+)", pathNot: tests },
+      from: {
+        path: "^scenarios/systems/([^/.]+)",
+        pathNot: [tests, "^scenarios/systems/databases\\.ts$"],
+      },
       to: {
         path: `^(sim/systems|scenarios/systems|properties/(${systems}))[/.]`,
         pathNot: ["^(sim|scenarios)/systems/$1[/.]", "^properties/$1/"],

@@ -1155,7 +1155,7 @@ scenarios/comparison/same-faults:
 scenarios/comparison/shared-world:
   scenarios/comparison/shared-world.ts: ownCase, sharedWorld, type SharedWorld
 scenarios/comparison/systems:
-  scenarios/comparison/systems.ts: type AskedIndex, type ListedSystem, listedSystems
+  scenarios/systems/databases.ts: type AskedIndex, type ListedSystem, listedSystems
 scenarios/comparison/trade-offs:
   scenarios/comparison/trade-offs.ts: tradeOffs
 scenarios/comparison/watch:

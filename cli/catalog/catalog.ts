@@ -3,6 +3,7 @@ import { basename, extname } from "node:path";
 import { scenarioAliases } from "../../scenarios/catalog/aliases.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { databaseNames } from "../../scenarios/systems/databases.ts";
 import { nearest } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
 import { UsageError } from "../usage-error.ts";
@@ -45,8 +46,7 @@ export async function findScenario(
   if (/[/\\]/.test(name)) {
     throw new UsageError(`the file is "${name}": expected a name that ends in .mjs, .js or .ts`);
   }
-  const { fuzzGenerators } = await import("../../scenarios/engine/fuzz/databases.ts");
-  if (fuzzGenerators.has(name)) {
+  if (databaseNames.some((database) => database === name)) {
     throw new UsageError(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
     );

@@ -1,7 +1,7 @@
 /** Whether a scenario's requests and faults mean something to several databases. */
 
 import type { Case, Scenario, Tenant } from "../engine/scenario.ts";
-import { listedSystems } from "./systems.ts";
+import { listedSystems } from "../systems/databases.ts";
 
 /**
  * Why this scenario speaks of one database alone, as the end of a sentence that begins with its name; undefined:

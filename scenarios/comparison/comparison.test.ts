@@ -5,13 +5,13 @@ import { cut } from "../../sim/faults/cut.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../catalog/failover/leader-crash.ts";
 import moneyMovesOnce from "../catalog/transactions/money-moves-once.ts";
+import { listedSystems } from "../systems/databases.ts";
 import { whyNotCompared } from "./comparable.ts";
 import { compare } from "./compare.ts";
 import { divergentKeys, judgeLinearizable, staleReads } from "./consistency.ts";
 import { cutsOf, sideOf } from "./cuts.ts";
 import { intervalOf } from "./over-seeds.ts";
 import { sharedWorld } from "./shared-world.ts";
-import { listedSystems } from "./systems.ts";
 import { withoutWrites } from "./without-writes.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));

@@ -5,9 +5,9 @@ import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { scriptedScenario } from "../engine/shrinking/scripted-scenario.ts";
+import { listedSystems } from "../systems/databases.ts";
 import { type CompareOptions, type Contender, compare } from "./compare.ts";
 import { sharedWorld } from "./shared-world.ts";
-import { listedSystems } from "./systems.ts";
 
 /** Longer than an election after a time-out of ten seconds. */
 const cutLasts = seconds(30);

@@ -26,6 +26,10 @@ test("the runner loads no system", (t) => {
   t.deepEqual(systemsIn(files), []);
 });
 
+test("the list of databases loads no system", (t) => {
+  t.deepEqual(systemsIn(loadedWith(new URL("systems/databases.ts", scenarios))), []);
+});
+
 for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>
   existsSync(new URL(`systems/${file}.ts`, scenarios)),
 )) {

@@ -1,13 +1,13 @@
 import { driverOf, type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
 import { levelNamed, levelsOf } from "../../../scenarios/comparison/at-level.ts";
 import type { Contender } from "../../../scenarios/comparison/compare.ts";
+import { isSound } from "../../../scenarios/engine/overrides/under-random-faults.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import {
   type AskedIndex,
   type ListedSystem,
   listedSystems,
-} from "../../../scenarios/comparison/systems.ts";
-import { isSound } from "../../../scenarios/engine/overrides/under-random-faults.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+} from "../../../scenarios/systems/databases.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 

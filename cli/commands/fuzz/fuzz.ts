@@ -1,4 +1,5 @@
 import { Option } from "commander";
+import { databaseNames } from "../../../scenarios/systems/databases.ts";
 import { type CommandFile, command, examples } from "../../command.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -21,7 +22,7 @@ export const fuzzCommand: CommandFile = (io, done) => {
     "fuzz",
     "search for bugs with random configurations, workloads and faults",
   )
-    .argument("<system>", "dynamodb, dynamo, cassandra, mongodb, relational or a protocol file")
+    .argument("<system>", `${databaseNames.join(", ")} or a protocol file`)
     .optionsGroup("Options:")
     .addOption(
       new Option(

@@ -1,15 +1,24 @@
 import { drawCassandraRun } from "../../systems/cassandra/fuzz.ts";
+import { type DatabaseName, databaseNames } from "../../systems/databases.ts";
 import { drawDynamoRun } from "../../systems/dynamo/fuzz.ts";
 import { drawDynamodbRun } from "../../systems/dynamodb/fuzz.ts";
 import { drawMongodbRun } from "../../systems/mongodb/fuzz.ts";
 import { drawRelationalRun } from "../../systems/relational/fuzz.ts";
 import type { FuzzGenerator } from "./fuzz-scenario.ts";
 
+/**
+ * The library's `fuzz()` is synchronous, so it cannot use the lazy imports of the database list. The type
+ * checker reports a listed database that is missing here.
+ */
+const generators: Readonly<Record<DatabaseName, FuzzGenerator>> = {
+  dynamodb: drawDynamodbRun,
+  dynamo: drawDynamoRun,
+  cassandra: drawCassandraRun,
+  mongodb: drawMongodbRun,
+  relational: drawRelationalRun,
+};
+
 /** The databases that `quorate fuzz` accepts by name. */
-export const fuzzGenerators: ReadonlyMap<string, FuzzGenerator> = new Map([
-  ["dynamodb", drawDynamodbRun],
-  ["dynamo", drawDynamoRun],
-  ["cassandra", drawCassandraRun],
-  ["mongodb", drawMongodbRun],
-  ["relational", drawRelationalRun],
-]);
+export const fuzzGenerators: ReadonlyMap<string, FuzzGenerator> = new Map(
+  databaseNames.map((name) => [name, generators[name]]),
+);

@@ -17,9 +17,8 @@ import {
 } from "../../../api/index.ts";
 import { driverOf, underTest } from "../../../properties/system-checks.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { cassandra } from "../../systems/cassandra.ts";
-import { dynamo } from "../../systems/dynamo.ts";
-import { dynamodb, fleet } from "../../systems/dynamodb.ts";
+import { listedSystems } from "../../systems/databases.ts";
+import { fleet } from "../../systems/dynamodb.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 import { relational } from "../../systems/relational.ts";
 import { singleCopy } from "../../systems/single-copy.ts";
@@ -27,12 +26,13 @@ import { lockingStore } from "../runner/locking-store.test-helper.ts";
 import { levelsDriver, levelsStore } from "./levels-store.test-helper.ts";
 
 const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> = {
+  // Every listed database, with its default settings unless an entry below replaces it.
+  ...Object.fromEntries(
+    await Promise.all(listedSystems.map(async ({ name, load }) => [name, [await load([])]])),
+  ),
   "single-copy": [singleCopy()],
   "levels of consistency": [underTest(levelsStore(), { invariants: [] }, levelsDriver)],
   "transactions request by request": [lockingStore(), { seeds: 4 }],
-  dynamodb: [dynamodb()],
-  dynamo: [dynamo()],
-  cassandra: [cassandra()],
   // Runs are short: elections have to be quick.
   mongodb: [mongodb({ electionTimeout: seconds(1), heartbeatEvery: ms(200) })],
   "mongodb, sharded": [

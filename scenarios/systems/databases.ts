@@ -26,37 +26,43 @@ export interface ListedSystem {
   load(indexes: readonly AskedIndex[]): Promise<SystemUnderTest>;
 }
 
-export const listedSystems: readonly ListedSystem[] = [
+const databases = [
   {
     name: "dynamodb",
     allLevels: ["strong", "eventual"],
-    load: () => import("../systems/dynamodb.ts").then(({ dynamodb }) => dynamodb()),
+    load: () => import("./dynamodb.ts").then(({ dynamodb }) => dynamodb()),
   },
   {
     name: "dynamo",
     allLevels: ["R1W1", "R2W2"],
     settings: { R1W1: { reads: "1", writes: "1" }, R2W2: { reads: "2", writes: "2" } },
     classified: "PA/EL (Abadi 2012)",
-    load: () => import("../systems/dynamo.ts").then(({ dynamo }) => dynamo()),
+    load: () => import("./dynamo.ts").then(({ dynamo }) => dynamo()),
   },
   {
     name: "cassandra",
     levels: ["ONE", "QUORUM"],
     allLevels: ["ONE", "QUORUM", "ALL"],
     classified: "PA/EL (Abadi 2012)",
-    load: () => import("../systems/cassandra.ts").then(({ cassandra }) => cassandra()),
+    load: () => import("./cassandra.ts").then(({ cassandra }) => cassandra()),
   },
   {
     name: "mongodb",
     levels: ["w:1+local", "majority+linearizable"],
     allLevels: ["w:1+local", "majority", "majority+linearizable"],
     classified: "PA/EC (Abadi 2012, of the defaults of then)",
-    load: () => import("../systems/mongodb.ts").then(({ mongodb }) => mongodb()),
+    load: () => import("./mongodb.ts").then(({ mongodb }) => mongodb()),
   },
   {
     name: "relational",
     levels: ["local", "on"],
-    load: (indexes) =>
-      import("../systems/relational.ts").then(({ relational }) => relational({ indexes })),
+    load: (indexes) => import("./relational.ts").then(({ relational }) => relational({ indexes })),
   },
-];
+] as const satisfies readonly ListedSystem[];
+
+/** The only list of databases. `compare`, `fuzz`, their help and the conformance test derive from it. */
+export const listedSystems: readonly ListedSystem[] = databases;
+
+export type DatabaseName = (typeof databases)[number]["name"];
+
+export const databaseNames: readonly DatabaseName[] = databases.map(({ name }) => name);

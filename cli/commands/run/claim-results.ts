@@ -4,7 +4,8 @@ import type { Verdict } from "../../../properties/property.ts";
 import type { Measure, RunResult } from "../../../properties/result.ts";
 import { worst } from "../../../scenarios/engine/runner/judge.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { newTally, type Row, rowVerdict, seedVerdict, tallyVerdict } from "./tally.ts";
+import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
+import { newTally, type Row, rowVerdict } from "./tally.ts";
 
 /** A measure of a scenario's first case. */
 export interface Figure {
@@ -53,7 +54,7 @@ export function evidenceOf(scenario: Scenario, results: readonly RunResult[]): E
   return {
     scenario,
     promised: worst(rows.filter(({ expected }) => expected === "holds").map(rowVerdict)),
-    verdict: tallyVerdict(rows),
+    verdict: worst(rows.map(rowVerdict)),
     sentence: failing?.sentence ?? first.cases[0]?.sentence ?? first.sentence,
     counterRuns: rows
       .filter(({ expected }) => expected === "broken")

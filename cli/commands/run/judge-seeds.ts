@@ -1,14 +1,15 @@
 /** Runs every seed of a range, one after the other, and counts what came out. */
 
 import { createHash } from "node:crypto";
-import {
-  EvidenceTotals,
-  explainEmptySearch,
-  type SearchEvidence,
-  seedEvidence,
-} from "../../../properties/evidence.ts";
+import type { SearchEvidence } from "../../../properties/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { RunResult } from "../../../properties/result.ts";
+import {
+  SearchTotals,
+  type SearchVerdict,
+  seedOutcome,
+  seedVerdict,
+} from "../../../scenarios/engine/search-verdict.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { type FailureShare, failureShare } from "../../failure-share.ts";
 import type { Io } from "../../io.ts";
@@ -17,7 +18,7 @@ import { scratchFile } from "../../run-store/scratch-file.ts";
 import { progressOn } from "../../terminal/progress.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeed } from "./run-seed.ts";
-import { newTally, type Row, rowVerdict, seedVerdict, tallyVerdict } from "./tally.ts";
+import { newTally, type Row } from "./tally.ts";
 
 /** What many seeds came to: `--seeds A..B --json`. */
 export interface Campaign {
@@ -52,7 +53,7 @@ const mostFailures = 100;
 /** Does not stop at the first seed that fails. */
 export function judgeSeeds(io: Io, request: RunRequest, seeds: SeedRange): Campaign {
   const count = newCount();
-  const totals = new EvidenceTotals();
+  const totals = new SearchTotals();
   const progress = progressOn(io, !request.flags.quiet);
   for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
     const { broken } = count.failures;
@@ -61,28 +62,26 @@ export function judgeSeeds(io: Io, request: RunRequest, seeds: SeedRange): Campa
     const { output, replay } = runSeed(request, { seed, record: false, scratch });
     scratch.close();
     count.add(output.recording.result, replay);
-    totals.add(seedEvidence(output.recording.result.cases));
+    totals.add(seedOutcome(output.recording.result));
   }
   progress.done();
   const { configHash, events, failures, failing, fingerprints, tally } = count;
   const rows = tally.rows();
   const runs = seeds.last - seeds.first + 1;
-  const evidence = totals.summarize();
-  const verdict = tallyVerdict(rows);
-  const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
+  const search = totals.decide();
   return {
     scenario: request.scenario.name,
     configHash: configHash(),
     fingerprint: fingerprints.digest("hex").slice(0, 16),
-    verdict: empty === undefined ? verdict : "unknown",
-    sentence: empty ?? sentenceOf(rows, failures, runs),
+    verdict: search.verdict,
+    sentence: search.emptyReason ?? sentenceOf(search, failures, runs),
     seeds: { ...seeds, count: runs },
     failures,
     failureShare: failureShare(failures.broken, runs),
     failing,
     rows,
     events: events(),
-    evidence,
+    evidence: search.evidence,
   };
 }
 
@@ -116,13 +115,15 @@ function newCount() {
 }
 
 function sentenceOf(
-  rows: readonly Row[],
+  { verdict, blocked, idle: [idle] }: SearchVerdict,
   { broken, unknown }: Campaign["failures"],
   runs: number,
 ): string {
   if (broken > 0) return `a check failed on ${broken} of ${counted(runs, "seed")}.`;
+  if (verdict === "holds" && blocked > 0) {
+    return `no check failed on any of ${counted(runs, "seed")}; faults left nothing to check on ${blocked}.`;
+  }
   if (unknown > 0) return `a check could not be judged on ${unknown} of ${counted(runs, "seed")}.`;
-  const idle = rows.find((row) => rowVerdict(row) === "unknown");
   if (idle !== undefined) {
     return `${idle.property} was expected to fail, and failed on none of ${counted(runs, "seed")}.`;
   }

@@ -2,7 +2,6 @@
 
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
-import { worst } from "../../../scenarios/engine/runner/judge.ts";
 
 /** One property of one case over all seeds. */
 export interface Row {
@@ -47,14 +46,4 @@ export function rowVerdict({ expected, broken, unknown }: Row): Verdict {
   if (expected === "broken") return broken > 0 ? "holds" : "unknown";
   if (broken > 0) return "broken";
   return unknown > 0 ? "unknown" : "holds";
-}
-
-export const tallyVerdict = (rows: readonly Row[]): Verdict => worst(rows.map(rowVerdict));
-
-/** One seed's verdict where a control run need not break every time. */
-export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
-  const promised = cases
-    .flatMap(({ properties }) => properties)
-    .filter(({ expected }) => expected === "holds");
-  return worst(promised.map(({ verdict }) => verdict));
 }

@@ -4,6 +4,7 @@ import * as v from "valibot";
 import { type SeedEvidence, seedEvidence } from "../../../properties/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { readSchedule } from "../../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import {
@@ -16,7 +17,6 @@ import {
   partsOf,
   text,
 } from "../../reading/stored-parts.ts";
-import { seedVerdict } from "../run/tally.ts";
 import type { Unit } from "./plan.ts";
 
 /** No wall clock and no machine in it: the same unit gives the same line everywhere. */

@@ -1,12 +1,8 @@
 /** What the runs of a sweep amount to. A function of its lines alone. */
 
-import {
-  EvidenceTotals,
-  explainEmptySearch,
-  type SearchEvidence,
-} from "../../../properties/evidence.ts";
+import type { SearchEvidence } from "../../../properties/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
-import { worst } from "../../../scenarios/engine/runner/judge.ts";
+import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { type FailureShare, failureShare } from "../../failure-share.ts";
@@ -51,25 +47,16 @@ export interface ScenarioCount {
 
 export function summaryOf(plan: Plan, lines: readonly SeedLine[]): Summary {
   const groups = groupsOf(plan, lines);
-  const idle = idleIn(lines);
   const counts = countOf(lines);
   const crashes = lines.flatMap(({ crash }) => crash ?? []);
   const crashedInUserCode = lines.filter(({ inUserCode }) => inUserCode).length;
-  const totals = new EvidenceTotals();
-  for (const line of lines) if (line.evidence !== undefined) totals.add(line.evidence);
-  const evidence = totals.summarize();
-  const blocked = listBlockedRuns(lines);
-  const verdict = verdictOf(
-    lines.filter((line) => !blocked.includes(line)),
-    idle.length > 0,
-  );
-  const empty = verdict === "holds" ? explainEmptySearch(evidence) : undefined;
+  const { verdict, evidence, blocked, idle, emptyReason } = decideSearch(lines);
   return {
-    verdict: empty === undefined ? verdict : "unknown",
+    verdict,
     sentence:
-      empty ??
-      (verdict === "holds" && blocked.length > 0
-        ? `no check failed in any of ${counted(lines.length, "run")}; faults left nothing to check in ${blocked.length}.`
+      emptyReason ??
+      (verdict === "holds" && blocked > 0
+        ? `no check failed in any of ${counted(lines.length, "run")}; faults left nothing to check in ${blocked}.`
         : sentenceOf(counts, idle, crashes)),
     planned: sizeOf(plan),
     ...counts,
@@ -92,24 +79,6 @@ export function sweepExitCode({ verdict, crashed, crashedInUserCode = 0 }: Summa
   return crashed > 0 ? exitCode.usage : exitCode[verdict];
 }
 
-/**
- * Random faults occasionally stop a system before it does anything. Such a run is unknown, but it does not decide
- * the verdict of a search in which at least 99% of the scenario's runs were checked.
- */
-function listBlockedRuns(lines: readonly SeedLine[]): readonly SeedLine[] {
-  const blocked = lines.filter(
-    ({ verdict, unknown, evidence }) =>
-      verdict === "unknown" &&
-      (evidence?.faults ?? 0) > 0 &&
-      unknown.length > 0 &&
-      unknown.every(({ property }) => property === "system-checked"),
-  );
-  const count = (among: readonly SeedLine[], scenario: string): number =>
-    among.filter((line) => line.scenario === scenario).length;
-  const scenarios = [...new Set(blocked.map(({ scenario }) => scenario))];
-  return scenarios.every((name) => 100 * count(blocked, name) <= count(lines, name)) ? blocked : [];
-}
-
 type Counts = Omit<ScenarioCount, "scenario">;
 
 function countOf(lines: readonly SeedLine[]): Counts {
@@ -117,24 +86,6 @@ function countOf(lines: readonly SeedLine[]): Counts {
   const broken = lines.filter(({ verdict }) => verdict === "broken").length;
   const unknown = lines.filter(({ verdict }) => verdict === "unknown").length;
   return { runs, broken, unknown, failureShare: failureShare(broken, runs) };
-}
-
-const verdictOf = (lines: readonly SeedLine[], hasIdle: boolean): Verdict =>
-  worst([...lines.map(({ verdict }) => verdict), ...(hasIdle ? ["unknown" as const] : [])]);
-
-function idleIn(lines: readonly SeedLine[]): Summary["idle"] {
-  const idle = new Map<string, Summary["idle"][number]>();
-  const name = (scenario: string, place: Place): string =>
-    JSON.stringify([scenario, place.case, place.property]);
-  for (const line of lines) {
-    for (const place of line.idle) {
-      idle.set(name(line.scenario, place), { scenario: line.scenario, ...place });
-    }
-  }
-  for (const { scenario, shown } of lines) {
-    for (const place of shown) idle.delete(name(scenario, place));
-  }
-  return [...idle.values()];
 }
 
 function sentenceOf(

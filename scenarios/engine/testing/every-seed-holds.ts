@@ -1,7 +1,8 @@
-import { EvidenceTotals, explainEmptySearch, seedEvidence } from "../../../properties/evidence.ts";
-import type { PropertyResult, RunResult } from "../../../properties/result.ts";
+import { explainEmptySearch } from "../../../properties/evidence.ts";
+import type { RunResult } from "../../../properties/result.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
+import { decideSearch, seedOutcome } from "../search-verdict.ts";
 import { BrokenPromise, brokenIn } from "./broken-promise.ts";
 import { inWeather, type SimulateOptions, simulate } from "./simulate.ts";
 
@@ -79,29 +80,22 @@ function replayOf(
 
 /** A check that no run could judge, or a control run that never broke. */
 function refuseWhatShowsNothing({ name }: Scenario, results: readonly RunResult[]): void {
+  const { evidence, undecided, idle } = decideSearch(results.map(seedOutcome));
   const rows = results.flatMap(({ seed, cases }) =>
     cases.flatMap((each) => each.properties.map((row) => ({ seed, inCase: each.name, row }))),
   );
   const unknown = rows.find(({ row }) => row.expected === "holds" && row.verdict === "unknown");
-  if (unknown !== undefined) {
+  if (undecided > 0 && unknown !== undefined) {
     const { seed, inCase, row } = unknown;
     throw new Error(
       `${row.name} is unknown on seed ${seed} of ${name} (${inCase}): ${row.reason}.`,
     );
   }
-  const totals = new EvidenceTotals();
-  for (const { cases } of results) totals.add(seedEvidence(cases));
-  const empty = explainEmptySearch(totals.summarize());
+  const empty = explainEmptySearch(evidence);
   if (empty !== undefined) throw new Error(`The result of ${name} is unknown: ${empty}`);
-  const id = (inCase: string, row: PropertyResult): string => `${row.name} (${inCase})`;
-  const broke = new Set(
-    rows.filter(({ row }) => row.verdict === "broken").map(({ inCase, row }) => id(inCase, row)),
-  );
-  const calm = rows.find(
-    ({ inCase, row }) => row.expected === "broken" && !broke.has(id(inCase, row)),
-  );
+  const [calm] = idle;
   if (calm === undefined) return;
   throw new Error(
-    `${id(calm.inCase, calm.row)} of ${name} was expected to fail on one of ${counted(results.length, "seed")}, and did not.`,
+    `${calm.property} (${calm.case}) of ${name} was expected to fail on one of ${counted(results.length, "seed")}, and did not.`,
   );
 }

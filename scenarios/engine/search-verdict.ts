@@ -1,0 +1,125 @@
+/** The verdict over many seeds, for `quorate run --seeds`, `quorate sweep` and `everySeedHolds`. */
+
+import {
+  EvidenceTotals,
+  explainEmptySearch,
+  type SearchEvidence,
+  type SeedEvidence,
+  seedEvidence,
+} from "../../properties/evidence.ts";
+import type { Verdict } from "../../properties/property.ts";
+import type { PropertyResult, RunResult } from "../../properties/result.ts";
+import { worst } from "./runner/judge.ts";
+
+interface CaseCheck {
+  readonly case: string;
+  readonly property: string;
+}
+
+type ScenarioCheck = CaseCheck & { readonly scenario: string };
+
+/** The parts of one seed's result that the verdict depends on. */
+export interface SeedOutcome {
+  readonly scenario: string;
+  readonly verdict: Verdict;
+  /** The checks that must hold and reached no verdict. */
+  readonly unknown: readonly CaseCheck[];
+  /** The checks that are expected to fail on some seed, and failed on this one. */
+  readonly shown: readonly CaseCheck[];
+  /** The checks that are expected to fail on some seed, and did not fail on this one. */
+  readonly idle: readonly CaseCheck[];
+  readonly evidence?: SeedEvidence;
+}
+
+export interface SearchVerdict {
+  readonly verdict: Verdict;
+  readonly evidence: SearchEvidence;
+  /** The number of unknown runs that faults blocked and that the verdict ignores. */
+  readonly blocked: number;
+  /** The number of other unknown runs. */
+  readonly undecided: number;
+  /** The checks that were expected to fail, and failed on no seed. */
+  readonly idle: readonly ScenarioCheck[];
+  /** Present if the verdict is unknown only because the search tested nothing. */
+  readonly emptyReason: string | undefined;
+}
+
+/** One seed's verdict where a control run need not break every time. */
+export function seedVerdict({ cases }: Pick<RunResult, "cases">): Verdict {
+  const promised = cases
+    .flatMap(({ properties }) => properties)
+    .filter(({ expected }) => expected === "holds");
+  return worst(promised.map(({ verdict }) => verdict));
+}
+
+export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
+  const listChecks = (isWanted: (result: PropertyResult) => boolean): CaseCheck[] =>
+    cases.flatMap(({ name, properties }) =>
+      properties.filter(isWanted).map((result) => ({ case: name, property: result.name })),
+    );
+  return {
+    scenario,
+    verdict: seedVerdict({ cases }),
+    unknown: listChecks(({ expected, verdict }) => expected === "holds" && verdict === "unknown"),
+    shown: listChecks(({ expected, verdict }) => expected === "broken" && verdict === "broken"),
+    idle: listChecks(({ expected, verdict }) => expected === "broken" && verdict !== "broken"),
+    evidence: seedEvidence(cases),
+  };
+}
+
+/** Accumulates outcomes in memory that does not grow with the number of seeds. */
+export class SearchTotals {
+  private readonly evidence = new EvidenceTotals();
+  private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
+  private readonly byScenario = new Map<string, { runs: number; blocked: number }>();
+  private readonly idle = new Map<string, ScenarioCheck>();
+  private readonly shown = new Set<string>();
+
+  add(outcome: SeedOutcome): void {
+    const { scenario } = outcome;
+    this.verdicts[outcome.verdict] += 1;
+    if (outcome.evidence !== undefined) this.evidence.add(outcome.evidence);
+    const counts = this.byScenario.get(scenario) ?? { runs: 0, blocked: 0 };
+    counts.runs += 1;
+    if (isBlockedByFaults(outcome)) counts.blocked += 1;
+    this.byScenario.set(scenario, counts);
+    const id = (check: CaseCheck): string => JSON.stringify([scenario, check.case, check.property]);
+    for (const check of outcome.idle) this.idle.set(id(check), { scenario, ...check });
+    for (const check of outcome.shown) this.shown.add(id(check));
+  }
+
+  decide(): SearchVerdict {
+    const { holds, broken, unknown } = this.verdicts;
+    const evidence = this.evidence.summarize();
+    const blocked = this.countToleratedRuns();
+    const undecided = unknown - blocked;
+    const idle = [...this.idle].filter(([id]) => !this.shown.has(id)).map(([, check]) => check);
+    const details = { evidence, blocked, undecided, idle, emptyReason: undefined };
+    if (broken > 0) return { ...details, verdict: "broken" };
+    if (holds === 0 || undecided > 0 || idle.length > 0) return { ...details, verdict: "unknown" };
+    const emptyReason = explainEmptySearch(evidence);
+    return { ...details, emptyReason, verdict: emptyReason === undefined ? "holds" : "unknown" };
+  }
+
+  /**
+   * Random faults occasionally stop a system before it does anything. Such a run is unknown, but it does not decide
+   * the verdict of a search in which at least 99% of the scenario's runs were checked.
+   */
+  private countToleratedRuns(): number {
+    const counts = [...this.byScenario.values()];
+    const isRare = counts.every(({ runs, blocked }) => 100 * blocked <= runs);
+    return isRare ? counts.reduce((sum, { blocked }) => sum + blocked, 0) : 0;
+  }
+}
+
+export function decideSearch(outcomes: readonly SeedOutcome[]): SearchVerdict {
+  const totals = new SearchTotals();
+  for (const outcome of outcomes) totals.add(outcome);
+  return totals.decide();
+}
+
+const isBlockedByFaults = ({ verdict, unknown, evidence }: SeedOutcome): boolean =>
+  verdict === "unknown" &&
+  (evidence?.faults ?? 0) > 0 &&
+  unknown.length > 0 &&
+  unknown.every(({ property }) => property === "system-checked");

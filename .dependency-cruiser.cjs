@@ -24,7 +24,7 @@ module.exports = {
       "^sim/parts/",
       [
         "^sim/parts/",
-        "^sim/kernel/(time|assert|random/distribution(-statistics)?)\\.ts$",
+        "^sim/kernel/(time|assert|fnv|random/distribution(-statistics)?)\\.ts$",
         "^sim/client/(operation|item-key)\\.ts$",
       ],
       "Parts have no events and no effects: pass plain values and requests in.",
@@ -62,7 +62,7 @@ module.exports = {
       [
         "^sim/systems/",
         "^sim/parts/",
-        "^sim/kernel/(role|time|assert|system|topology|random/distribution)\\.ts$",
+        "^sim/kernel/(role|time|assert|fnv|system|topology|random/distribution)\\.ts$",
         "^sim/client/(operation|describe|facts|driver|retry-policy)\\.ts$",
       ],
       "Write what the protocol wants as an effect; the kernel interprets it.",
@@ -137,7 +137,7 @@ module.exports = {
         "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text)\\.ts$",
         "^sim/client/(history|operation|outage|waits)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
-        "^sim/parts/condition\\.ts$",
+        "^sim/parts/(condition|quantile)\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
     ),

@@ -601,7 +601,8 @@ properties/invariants/tokens-within-capacity:
 properties/invariants/transactions-are-atomic:
   properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/latencies:
-  properties/metrics/latencies.ts: latencies, quantile, quantiles
+  properties/metrics/latencies.ts: latencies, quantiles
+  sim/parts/quantile.ts: quantile
 properties/latency-around-faults:
   properties/metrics/latency-around-faults.ts: latencyAroundFaults, type Span
 properties/least-run:

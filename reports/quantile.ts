@@ -1,3 +1,5 @@
+import { quantile } from "../sim/parts/quantile.ts";
+
 /** The quantiles that a report prints, in µs, by nearest rank: each is a latency that occurred. */
 export interface Quantiles {
   readonly count: number;
@@ -13,15 +15,9 @@ export function quantilesOf(values: readonly number[]): Quantiles | undefined {
   const sorted = Float64Array.from(values).sort();
   return {
     count: sorted.length,
-    p50: ranked(sorted, 50),
-    p95: ranked(sorted, 95),
-    p99: ranked(sorted, 99),
-    max: ranked(sorted, 100),
+    p50: quantile(sorted, 0.5),
+    p95: quantile(sorted, 0.95),
+    p99: quantile(sorted, 0.99),
+    max: quantile(sorted, 1),
   };
-}
-
-/** Smallest value that at least `percent` of all do not exceed. In whole numbers, so exact. */
-function ranked(sorted: Float64Array, percent: number): number {
-  const rank = Math.ceil((sorted.length * percent) / 100);
-  return sorted[Math.max(rank, 1) - 1] ?? 0;
 }

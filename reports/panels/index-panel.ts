@@ -1,5 +1,6 @@
 import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { IndexTimeline } from "../../properties/result.ts";
+import { quantile } from "../../sim/parts/quantile.ts";
 import type { CaseView, View } from "../case-view.ts";
 import { backlogOverTime, lengthsOf } from "../charts/backlog-over-time.ts";
 import { lagDistribution } from "../charts/lag-distribution.ts";
@@ -74,7 +75,7 @@ const shares = [0.1, 0.5, 0.9, 0.99, 1] as const;
 
 function lagFigure({ number }: CaseView, { indexLags, replicaLags }: IndexTimeline): Markup {
   const text = (lags: readonly number[], share: number): string =>
-    lags.length === 0 ? "" : lengthText(lags[Math.ceil(lags.length * share) - 1] ?? 0);
+    lags.length === 0 ? "" : lengthText(quantile(lags, share));
   return figure({
     view: "always",
     caption: [

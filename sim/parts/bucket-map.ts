@@ -5,6 +5,8 @@
  * in check mode copy a whole Map for one entry).
  */
 
+import { fnv1a } from "../kernel/fnv.ts";
+
 export interface BucketMap<Value> {
   buckets: Map<string, Value>[];
   size: number;
@@ -49,9 +51,6 @@ export function fromEntries<Value>(
 
 /** A small hash over the key's code units (FNV-1a): where it lands matters to nobody else. */
 function bucketOf(key: string): number {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < key.length; index += 1) {
-    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
-  }
+  const hash = fnv1a(key);
   return ((hash ^ (hash >>> 15)) >>> 0) % count;
 }

@@ -3,6 +3,8 @@
  * one while small, and many as soon as one would be too much to copy for a single change.
  */
 
+import { fnvMix, fnvOffsetBasis } from "../kernel/fnv.ts";
+
 /** None, one or `many`. */
 export type Buckets<Value> = Map<string, Value>[];
 
@@ -16,12 +18,12 @@ export function bucketOf(key: string, count: number): number {
   const { length } = key;
   // FNV-1a over the ends: long keys differ in the hash at their head or in the number at their tail.
   const head = length <= 16 ? length : 8;
-  let hash = 0x811c9dc5 ^ length;
+  let hash = fnvOffsetBasis ^ length;
   for (let index = 0; index < head; index += 1) {
-    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
+    hash = fnvMix(hash, key.charCodeAt(index));
   }
   for (let index = Math.max(head, length - 8); index < length; index += 1) {
-    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
+    hash = fnvMix(hash, key.charCodeAt(index));
   }
   return (hash ^ (hash >>> 15)) & (count - 1);
 }

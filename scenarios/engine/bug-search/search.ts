@@ -1,5 +1,6 @@
 /** How long it takes to find a bug: seed after seed, from several places, until a check breaks. */
 
+import { quantile } from "../../../sim/parts/quantile.ts";
 import type { Scenario } from "../scenario.ts";
 import { type BugRun, runReproduction } from "./run-reproduction.ts";
 
@@ -83,5 +84,5 @@ const known = (count: number): number | undefined =>
 /** The lower one of the two in the middle, where there are two. */
 function median(values: readonly number[]): number {
   const sorted = values.toSorted((one, other) => one - other);
-  return sorted[Math.floor((sorted.length - 1) / 2)]!;
+  return quantile(sorted, 0.5);
 }

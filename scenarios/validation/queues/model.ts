@@ -2,6 +2,7 @@ import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
+import { quantile as sortedQuantile } from "../../../sim/parts/quantile.ts";
 import { count, share } from "../../../sim/parts/setting.ts";
 import { average, inBatches } from "../estimates.ts";
 import { type Model, ratio } from "../model.ts";
@@ -43,7 +44,10 @@ const settings = {
 
 /** A rank that a stretch of a tenth of a million jobs tells something of. */
 const quantile = (share: number) => (values: Float64Array) =>
-  values.toSorted((one, other) => one - other)[Math.ceil(share * values.length) - 1]!;
+  sortedQuantile(
+    values.toSorted((one, other) => one - other),
+    share,
+  );
 
 const positive = (values: Float64Array): number =>
   values.reduce((found, value) => found + (value > 0 ? 1 : 0), 0) / values.length;

@@ -1,3 +1,4 @@
+import { fnv1a } from "../fnv.ts";
 import { isSetup } from "../topology.ts";
 
 /**
@@ -38,9 +39,7 @@ function mix(hash: number, word: number): number {
 }
 
 function hashText(tag: number, text: string): number {
-  let hash = tag;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return mix(hash, text.length);
+  return mix(fnv1a(text, tag), text.length);
 }
 
 function hashArray(members: readonly unknown[]): number {

@@ -3,6 +3,7 @@
  * of them that differ exchange what lies under the leaves in question. It takes all replicas.
  */
 
+import { fnv1a } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { placeOf } from "../../parts/hash-ring.ts";
@@ -84,18 +85,9 @@ function hashesOf(
     const row = rowFor(state, key, at);
     const isLeftOut = buggy(state, "trees-without-deletes") && row.cells.length === 0;
     const digest = isLeftOut ? "" : digestOf(row);
-    if (digest !== "") rehash(tree, leafOf(tree, position), 0, hashOf(`${key} ${digest}`));
+    if (digest !== "") rehash(tree, leafOf(tree, position), 0, fnv1a(`${key} ${digest}`));
   }
   return [...tree.hashes].map(([place, hash]) => ({ place, hash }));
-}
-
-/** FNV-1a. */
-function hashOf(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index += 1) {
-    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
-  }
-  return hash;
 }
 
 export const onTree = (

@@ -1,5 +1,6 @@
 /** Versions of one key: which one replaces which, and what clients are told of them. */
 
+import { fnv1a, fnvMix } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { Value } from "../../parts/condition.ts";
@@ -122,19 +123,9 @@ const byName = (one: Version, other: Version): number =>
 /** One number for the versions of a key, the same wherever they are; 0 for none. */
 export function hashOf(key: string, versions: Versions): number {
   if (versions.length === 0) return 0;
-  let hash = withText(0x811c9dc5, key);
-  for (const { node, count } of versions)
-    hash = Math.imul(withText(hash, node) ^ count, 0x01000193);
+  let hash = fnv1a(key);
+  for (const { node, count } of versions) hash = fnvMix(fnv1a(node, hash), count);
   return hash;
-}
-
-/** FNV-1a. */
-function withText(hash: number, text: string): number {
-  let mixed = hash;
-  for (let at = 0; at < text.length; at += 1) {
-    mixed = Math.imul(mixed ^ text.charCodeAt(at), 0x01000193);
-  }
-  return mixed;
 }
 
 /** What a client gives back with its next write of the key. */

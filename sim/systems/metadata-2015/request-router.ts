@@ -3,6 +3,7 @@
  * answer back. What routers themselves need from the metadata service is another story (MemDS).
  */
 
+import { fnv1a } from "../../kernel/fnv.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { describe } from "./describe.ts";
 import type { FleetMessage } from "./messages.ts";
@@ -34,9 +35,5 @@ export const requestRouter: Role<RouterState, FleetMessage, never, RouterSetup> 
 
 /** FNV-1a, 32 bits: keys that differ in a digit go to different servers. */
 export function hashOf(key: string): number {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < key.length; index += 1) {
-    hash = Math.imul(hash ^ key.charCodeAt(index), 0x01000193);
-  }
-  return hash >>> 0;
+  return fnv1a(key) >>> 0;
 }

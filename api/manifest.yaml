@@ -287,8 +287,9 @@ properties/dynamodb/invariants/tokens-within-capacity:
 properties/dynamodb/invariants/transactions-are-atomic:
   properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/dynamodb/measures:
-  properties/dynamodb/measures.ts: dynamodbMeasures, measuresOf
+  properties/dynamodb/measures.ts: dynamodbMeasures
   properties/metrics/measures.ts: type Observed
+  api/compat/measures.ts: measuresOf
 properties/dynamodb/path-measures:
   properties/dynamodb/path-measures.ts: requestPath
 properties/dynamodb/pictures:
@@ -693,8 +694,9 @@ properties/log-order/place-loose:
 properties/log-order/replay-line:
   properties/log-order/replay-line.ts: replayLine
 properties/measures:
-  properties/dynamodb/measures.ts: dynamodbMeasures, measuresOf
+  properties/dynamodb/measures.ts: dynamodbMeasures
   properties/metrics/measures.ts: type Observed
+  api/compat/measures.ts: measuresOf
 properties/measures-of-calls:
   properties/metrics/measures-of-calls.ts: callFigures
 properties/message-groups:
@@ -2105,7 +2107,7 @@ sim/kernel/event-queue:
 sim/kernel/exact-math:
   sim/kernel/random/exact-math.ts: exp, expMinusOne, ln, lnOnePlus
 sim/kernel/fault:
-  sim/kernel/fault.ts: type DeliveryVerdict, type Endpoint, type Fate, type Fault, type FaultActions, type Hardship
+  sim/kernel/fault.ts: type DeliveryVerdict, type Endpoint, type DeliveryVerdict as Fate, type Fault, type FaultActions, type FaultActions as Hardship
 sim/kernel/fault-driver:
   sim/kernel/fault-driver.ts: FaultDriver
 sim/kernel/fifo:

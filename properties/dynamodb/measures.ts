@@ -1,7 +1,6 @@
 /** Figures of DynamoDB that marks and answers tell: elections, capacity, indexes and transactions. */
 
 import { capacityFigures } from "../metrics/capacity-figures.ts";
-import { measuresOf as measuresOfAny, type Observed } from "../metrics/measures.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { RunSeen } from "../system-checks.ts";
 import { batchFigures } from "./batch-measures.ts";
@@ -31,11 +30,3 @@ export function dynamodbMeasures({ history, marks }: Told): Measures {
     ...batchFigures(load),
   };
 }
-
-export type { Observed } from "../metrics/measures.ts";
-
-/** @deprecated What `quorate/properties/measures` gave when every run was one of DynamoDB. */
-export const measuresOf = (observed: Observed & Told): Measures => ({
-  ...measuresOfAny(observed),
-  ...dynamodbMeasures(observed),
-});

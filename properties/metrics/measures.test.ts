@@ -1,7 +1,7 @@
 import test from "ava";
+import { measuresOf } from "../../api/compat/measures.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
 import { quantile } from "../../sim/parts/quantile.ts";
-import { measuresOf } from "../dynamodb/measures.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 
 test("a quantile is the smallest value that the share does not exceed", (t) => {

@@ -74,9 +74,3 @@ export interface Endpoint {
   readonly machine: string;
   readonly zone: string;
 }
-
-/** @public @deprecated The name is `FaultActions`. */
-export type Hardship = FaultActions;
-
-/** @public @deprecated The name is `DeliveryVerdict`. */
-export type Fate = DeliveryVerdict;

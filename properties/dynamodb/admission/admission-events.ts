@@ -28,9 +28,6 @@ export type AdmissionEvent =
   | { readonly kind: "answered"; readonly of: Request; readonly units: number }
   | { readonly kind: "refused"; readonly of: Request; readonly throttle: Throttle };
 
-/** @deprecated The name is `AdmissionEvent`. */
-export type { AdmissionEvent as Passage };
-
 export interface Passed {
   readonly node: RoleView<NodeState, unknown>;
   readonly config: Config;

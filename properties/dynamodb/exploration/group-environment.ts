@@ -6,10 +6,11 @@ import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-gro
 import { callsText } from "../../model-checker/calls.ts";
 import { noLegalOrder } from "../../model-checker/no-legal-order.ts";
 import { oneOfEach } from "../../model-checker/one-of-each.ts";
+import { callsAfter } from "../../model-checker/two-clients.ts";
 import { tellsOfPromise } from "../groups/tells-of-promise.ts";
 import { checks, type GroupStep, textAt } from "./group-judge.ts";
 import { freshMemory, type GroupMemory } from "./group-memory.ts";
-import { callsAfter, nextAskings } from "./two-clients.ts";
+import { nextAskings } from "./two-clients.ts";
 
 /** So many operations, puts and strong gets in turns, on a group of so many. */
 export function groupEnvironment(operations: number, players: number): Environment<GroupMemory> {

@@ -2,9 +2,6 @@
 
 import { type Call, freshCalls } from "../../model-checker/calls.ts";
 
-/** @deprecated It is in `properties/model-checker/calls`. */
-export type { Call };
-
 export interface GroupMemory {
   readonly calls: readonly Call[];
   /** The record that was committed at each position, from 1, in words. */

@@ -3,8 +3,6 @@ import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import { nextAskings as nextOf } from "../../model-checker/two-clients.ts";
 import type { GroupMemory } from "./group-memory.ts";
 
-export { callsAfter, reader, theKey, writer } from "../../model-checker/two-clients.ts";
-
 /** The clients' next requests, as a router forwards them. */
 export const nextAskings = ({ calls }: GroupMemory, players: number): readonly Asking[] =>
   nextOf(calls, players, (request): DynamoMessage => {

@@ -104,6 +104,3 @@ function cycleOf(graph: Digraph, family: Family, search: CycleSearch): Anomaly |
     proof: `${names.join("; ")}: so ${start} comes before itself.`,
   };
 }
-
-/** @deprecated Its former name. */
-export type { CycleSearch as CycleHunt };

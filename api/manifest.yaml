@@ -74,7 +74,7 @@ properties/cassandra/written:
 properties/comparison-result:
   properties/comparison-result.ts: type Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type CourseRow, type CourseWindow, type Interval, type Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
 properties/consumer-progress:
-  properties/consumer-progress.ts: type ConsumerProgress, type ReadSoFar
+  properties/result.ts: type ConsumerProgress, type ReadSoFar
 properties/count-before:
   properties/count-before.ts: countBefore
 properties/coverage/coverage-recorder:
@@ -82,13 +82,13 @@ properties/coverage/coverage-recorder:
 properties/coverage/features:
   properties/coverage/features.ts: feature, featureCounts, inOrder, markFeature, marksOf
 properties/coverage/group-statuses:
-  properties/coverage/group-statuses.ts: type GroupStatuses, recordGroupStatuses
+  properties/coverage/coverage-recorder.ts: type GroupStatuses, recordGroupStatuses
 properties/coverage/marks-under-faults:
   properties/coverage/marks-under-faults.ts: type MarksUnderFaults, recordMarks
 properties/coverage/moves:
   properties/coverage/moves.ts: type Moves, recordMoves, type Way
 properties/coverage/numbered:
-  properties/coverage/numbered.ts: numbered, type Numbered
+  properties/coverage/marks-under-faults.ts: numbered, type Numbered
 properties/dns-2025/checks:
   properties/dns-2025/checks.ts: dns2025Checks
 properties/dns-2025/finals/dns-clients-return:
@@ -172,7 +172,7 @@ properties/dynamodb/checks:
 properties/dynamodb/commits:
   properties/dynamodb/commits.ts: readCommits
 properties/dynamodb/copies:
-  properties/dynamodb/copies.ts: copiesOf
+  properties/dynamodb/checks.ts: copiesOf
 properties/dynamodb/every-invariant:
   properties/dynamodb/every-invariant.ts: invariants
 properties/dynamodb/exploration/group-environment:
@@ -184,7 +184,7 @@ properties/dynamodb/exploration/group-memory:
   properties/dynamodb/exploration/group-memory.ts: freshMemory, type GroupMemory
 properties/dynamodb/exploration/two-clients:
   properties/model-checker/two-clients.ts: callsAfter, reader, theKey, writer
-  properties/dynamodb/exploration/two-clients.ts: nextAskings
+  properties/dynamodb/exploration/group-environment.ts: nextAskings
 properties/dynamodb/finals/archive-is-whole:
   properties/dynamodb/finals/archive-is-whole.ts: archiveIsWhole
 properties/dynamodb/finals/collections-within-limit:
@@ -361,7 +361,7 @@ properties/exploration/no-legal-order:
   properties/model-checker/no-legal-order.ts: noLegalOrder
 properties/exploration/two-clients:
   properties/model-checker/two-clients.ts: callsAfter, reader, theKey, writer
-  properties/dynamodb/exploration/two-clients.ts: nextAskings
+  properties/dynamodb/exploration/group-environment.ts: nextAskings
 properties/figures/above:
   properties/figures/above.ts: above
 properties/figures/figures:
@@ -422,18 +422,16 @@ properties/finals/routes-converge:
   properties/dynamodb/finals/routes-converge.ts: routesConverge
 properties/former:
   properties/generators/fault-parameters.ts: addedDelay, diskFactor, largestShare, lasting, longestHold, longestTail, oneLiarIn, pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
-  properties/token-levels.ts: type BucketLevels, type TokenTimeline
-  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint
-  properties/consumer-progress.ts: type ConsumerProgress, type ReadSoFar
+  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type ConsumerProgress, type ReadSoFar, type BucketLevels, type TokenTimeline
   properties/film.ts: type CopyRead, type CutSeen, type Film, type FilmRole, type FilmStep, type LeaseHeld
   properties/recorders/window-recorder.ts: type Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
   properties/drawn.ts: type DrawnMark, type DrawnMessage, type Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
-  properties/coverage/group-statuses.ts: type GroupStatuses as GroupCourses, recordGroupStatuses as recordGroupCourses
   properties/recorders/invariant-monitor.ts: type InvariantMonitor as Guard, monitorInvariants as guard
   properties/least-run.ts: type LeastRun, type NearestPass, type Parting
   properties/property.ts: type Measure
   properties/linearizability/pruning-index.ts: PruningIndex as Outlook, type SearchMode as Temper
   api/compat/recorders.ts: type PostureRecorder, recordPostures
+  properties/coverage/coverage-recorder.ts: type GroupStatuses as GroupCourses, recordGroupStatuses as recordGroupCourses
 properties/generators/draw:
   properties/generators/draw.ts: eitherWay, lengthFrom, oneIn, pick, shareUpTo, shortLengthFrom, shuffled, wholeFrom
 properties/generators/draw-fault:
@@ -502,7 +500,7 @@ properties/histories/outage-at-most:
 properties/histories/overwritten-updates:
   properties/histories/overwritten-updates.ts: overwrittenUpdates
 properties/histories/parts-as-operations:
-  properties/histories/parts-as-operations.ts: partsAsOperations, writesOf
+  properties/histories/expected-units.ts: partsAsOperations, writesOf
 properties/histories/positions:
   properties/histories/positions.ts: saysPosition, withoutPositions
 properties/histories/possible-writes:
@@ -782,7 +780,7 @@ properties/reaching/marks-under-faults:
 properties/reaching/moves:
   properties/coverage/moves.ts: type Moves, recordMoves, type Way
 properties/reaching/numbered:
-  properties/coverage/numbered.ts: numbered, type Numbered
+  properties/coverage/marks-under-faults.ts: numbered, type Numbered
 properties/recorders/begun-operation:
   properties/recorders/begun-operation.ts: begun
 properties/recorders/changes:
@@ -966,7 +964,7 @@ properties/stored/unheard-of:
 properties/system-checks:
   properties/system-checks.ts: checksOf, type CommitReader, type CommittedWrite, type Consumed, type DrawnRecorder, driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
 properties/token-levels:
-  properties/token-levels.ts: type BucketLevels, type TokenTimeline
+  properties/result.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
   properties/dynamodb/transaction-measures.ts: transactionFigures
 properties/transactions/anomalies:
@@ -1401,7 +1399,7 @@ scenarios/runner/client-places:
 scenarios/runner/client-settings:
   scenarios/engine/runner/client-settings.ts: clientSettingsOf, shownClientSettings
 scenarios/runner/come-to-rest:
-  scenarios/engine/runner/come-to-rest.ts: comeToRest
+  scenarios/engine/runner/run-case.ts: comeToRest
 scenarios/runner/config-hash:
   scenarios/engine/runner/config-hash.ts: configHash
 scenarios/runner/cut-short:
@@ -1467,7 +1465,7 @@ scenarios/runner/under-told-load:
 scenarios/runner/unknown-consistency:
   scenarios/engine/runner/unknown-consistency.ts: refuseUnknownConsistency
 scenarios/runner/unknown-promises:
-  scenarios/engine/runner/unknown-promises.ts: refuseUnknownPromises
+  scenarios/engine/runner/assemble.ts: refuseUnknownPromises
 scenarios/runner/version:
   scenarios/engine/runner/version.ts: tool, version
 scenarios/runner/watch-again:
@@ -1844,7 +1842,7 @@ scenarios/write-quorum:
 scenarios/write-skew:
   scenarios/catalog/transactions/write-skew.ts: default
 sim/client/another-round:
-  sim/client/another-round.ts: anotherRound
+  sim/client/attempts.ts: anotherRound
 sim/client/arrivals:
   sim/client/workload/arrivals.ts: type ClosedArrivals, nextGap, nextThink, type OpenArrivals, poisson, rateAt, type RateStep, withRates, workers
 sim/client/attempts: sim/former
@@ -2068,9 +2066,9 @@ sim/former:
   sim/parts/metered-answer.ts: meteredAnswer as respond
   sim/parts/sort-range.ts: sortRange
   scenarios/inputs/request-log/time-outliers.ts: type Stray, strayTimes
-  sim/systems/dns-2025/table.ts: table
   sim/parts/item-store.ts: type ItemStore as TableState
   sim/client/request-log/recorded-log.ts: type RecordedOperation
+  sim/systems/dns-2025/system.ts: table
 sim/kernel/agenda: sim/former
 sim/kernel/assert:
   sim/kernel/assert.ts: assert, assertNever, InvariantViolation, type Whereabouts
@@ -2115,7 +2113,7 @@ sim/kernel/fifo:
 sim/kernel/fingerprint:
   sim/kernel/trace/fingerprint.ts: Fingerprint
 sim/kernel/guarded:
-  sim/kernel/check-mode/guarded.ts: guarded
+  sim/kernel/check-mode/checked.ts: guarded
 sim/kernel/hardships: sim/former
 sim/kernel/hosts:
   sim/kernel/hosts.ts: Hosts
@@ -2126,7 +2124,7 @@ sim/kernel/labels:
 sim/kernel/link:
   sim/kernel/hardware/link.ts: Link
 sim/kernel/link-delays:
-  sim/kernel/hardware/link-delays.ts: LinkDelays
+  sim/kernel/hardware/network.ts: LinkDelays
 sim/kernel/local-clock:
   sim/kernel/hardware/local-clock.ts: LocalClock
 sim/kernel/machine:
@@ -2157,7 +2155,7 @@ sim/kernel/quantile-table:
 sim/kernel/random:
   sim/kernel/random/random.ts: type RandomStream, type Streams, streamsOf
 sim/kernel/record-kind:
-  sim/kernel/record-kind.ts: recordKind
+  sim/kernel/delivery.ts: recordKind
 sim/kernel/recorder:
   sim/kernel/trace/recorder.ts: Recorder
 sim/kernel/role:
@@ -2187,7 +2185,7 @@ sim/kernel/search/memories:
 sim/kernel/search/number-lists:
   sim/kernel/search/number-lists.ts: NumberLists
 sim/kernel/search/pick-paths:
-  sim/kernel/search/pick-paths.ts: PickPaths
+  sim/kernel/search/local-steps.ts: PickPaths
 sim/kernel/search/role-space:
   sim/kernel/search/role-space.ts: RoleSpace, type RoleSpaceOptions
 sim/kernel/search/row-queue:
@@ -2199,7 +2197,7 @@ sim/kernel/search/search:
 sim/kernel/search/seen-states:
   sim/kernel/search/seen-states.ts: SeenStates
 sim/kernel/search/settled:
-  sim/kernel/search/settled.ts: settled
+  sim/kernel/search/role-space.ts: settled
 sim/kernel/search/state-space:
   sim/kernel/search/state-space.ts: type StateSpace, type Visit
 sim/kernel/search/timers:
@@ -2207,7 +2205,7 @@ sim/kernel/search/timers:
 sim/kernel/search/tried-step:
   sim/kernel/search/tried-step.ts: TriedStep
 sim/kernel/service-time:
-  sim/kernel/hardware/service-time.ts: serviceOf
+  sim/kernel/delivery.ts: serviceOf
 sim/kernel/simulation:
   sim/kernel/simulation.ts: createSimulation, type Simulation
 sim/kernel/simulation-options:
@@ -2381,7 +2379,7 @@ sim/parts/utf8:
 sim/parts/vector-clock:
   sim/parts/vector-clock.ts: type ClockEntry, clockName, counted, countOf, descends, merged, type VectorClock
 sim/systems/cassandra/batch-log-nodes:
-  sim/systems/cassandra/batch-log-nodes.ts: batchLogNodes
+  sim/systems/cassandra/batches.ts: batchLogNodes
 sim/systems/cassandra/batches:
   sim/systems/cassandra/batches.ts: coordinateBatch, isBatch, onBatchLogged, onBatchTimeOut, onForgetBatch, onLogBatch, onPartWritten, replayBatches, watchBatches
 sim/systems/cassandra/bugs:
@@ -2461,7 +2459,7 @@ sim/systems/cassandra/writing:
 sim/systems/dns-2025/bugs:
   sim/systems/dns-2025/bugs.ts: type Bug, bugs
 sim/systems/dns-2025/clean-up:
-  sim/systems/dns-2025/clean-up.ts: beginCleanUp, onListed
+  sim/systems/dns-2025/enactor.ts: beginCleanUp, onListed
 sim/systems/dns-2025/connection-pool:
   sim/systems/dns-2025/connection-pool.ts: connectionPool, type PoolSetup, type PoolState
 sim/systems/dns-2025/describe:
@@ -2483,7 +2481,7 @@ sim/systems/dns-2025/planner:
 sim/systems/dns-2025/questions:
   sim/systems/dns-2025/questions.ts: ask, type EnactorSetup, type EnactorState, nextNumber, sendAgain
 sim/systems/dns-2025/setting-texts:
-  sim/systems/dns-2025/setting-texts.ts: changed, shown
+  sim/systems/dns-2025/system.ts: changed, shown
 sim/systems/dns-2025/settings:
   sim/systems/dns-2025/settings.ts: type Config, configure, regionalOf, settings
 sim/systems/dns-2025/system:
@@ -2620,7 +2618,7 @@ sim/systems/dynamodb/control-plane/move-under-way:
 sim/systems/dynamodb/control-plane/moves:
   sim/systems/dynamodb/control-plane/moves.ts: movedTo, onNodeLoad, onReplicaMoved, relieve, seeMovesThrough
 sim/systems/dynamodb/control-plane/pending-split:
-  sim/systems/dynamodb/control-plane/pending-split.ts: type PendingSplit
+  sim/systems/dynamodb/control-plane/control-state.ts: type PendingSplit
 sim/systems/dynamodb/control-plane/quotas:
   sim/systems/dynamodb/control-plane/quotas.ts: checkQuotas, provisionedRates, quotaExceeded, type QuotaExceeded
 sim/systems/dynamodb/control-plane/repairs:
@@ -2704,7 +2702,7 @@ sim/systems/dynamodb/documents/operand-checks:
 sim/systems/dynamodb/documents/parse-condition:
   sim/systems/dynamodb/documents/parse-condition.ts: parseCondition
 sim/systems/dynamodb/documents/parse-projection:
-  sim/systems/dynamodb/documents/parse-projection.ts: parseProjection
+  sim/systems/dynamodb/documents/read-expressions.ts: parseProjection
 sim/systems/dynamodb/documents/parse-update:
   sim/systems/dynamodb/documents/parse-update.ts: parseUpdate
 sim/systems/dynamodb/documents/partiql/parse-statement:
@@ -2946,7 +2944,7 @@ sim/systems/dynamodb/replication-group/partition-size:
   sim/systems/dynamodb/replication-group/partition-size.ts: middleOf, reportSize, sizeOf
 sim/systems/dynamodb/replication-group/parts-of-state: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/persisted:
-  sim/systems/dynamodb/replication-group/persisted.ts: onPersisted
+  sim/systems/dynamodb/replication-group/replica.ts: onPersisted
 sim/systems/dynamodb/replication-group/read-stamps: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/read-timestamps:
   sim/systems/dynamodb/replication-group/transactions/read-timestamps.ts: closeBefore, isFromTheFuture, noteReading, readsLeaveTimestamps, readTimestampOf
@@ -2974,13 +2972,13 @@ sim/systems/dynamodb/replication-group/stamping: sim/systems/dynamodb/replicatio
 sim/systems/dynamodb/replication-group/state: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/step-down: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/stop-leading:
-  sim/systems/dynamodb/replication-group/stop-leading.ts: stopLeading
+  sim/systems/dynamodb/replication-group/group.ts: stopLeading
 sim/systems/dynamodb/replication-group/strangers:
   sim/systems/dynamodb/replication-group/healing/non-members.ts: onRemoved, turnedAway
 sim/systems/dynamodb/replication-group/table-features:
   sim/systems/dynamodb/replication-group/table-features.ts: asFound, type Asked, hasFeatures, holdsBack, letGoBy, outcomeIn, turnsAway
 sim/systems/dynamodb/replication-group/take-sum:
-  sim/systems/dynamodb/replication-group/healing/take-sum.ts: takeSum
+  sim/systems/dynamodb/replication-group/apply.ts: takeSum
 sim/systems/dynamodb/replication-group/taking-over: sim/systems/dynamodb/replication-group/former
 sim/systems/dynamodb/replication-group/timers:
   sim/systems/dynamodb/replication-group/timers.ts: onTimer
@@ -3002,7 +3000,7 @@ sim/systems/dynamodb/request-path/batches:
   sim/systems/dynamodb/request-path/batches.ts: answerInBatch, batchOf, openBatch, withinAnswer
 sim/systems/dynamodb/request-path/beliefs: sim/systems/dynamodb/former
 sim/systems/dynamodb/request-path/by-index:
-  sim/systems/dynamodb/request-path/by-index.ts: byIndex
+  sim/systems/dynamodb/request-path/request-router.ts: byIndex
 sim/systems/dynamodb/request-path/conclude:
   sim/systems/dynamodb/request-path/conclude.ts: answerClient, conclude
 sim/systems/dynamodb/request-path/entry-chunks:
@@ -3058,7 +3056,7 @@ sim/systems/dynamodb/storage-node/covers: sim/systems/dynamodb/former
 sim/systems/dynamodb/storage-node/delegated-leases:
   sim/systems/dynamodb/storage-node/delegated-leases.ts: forgetFollower, giveUpLeader, leaseFor, loseDelegatedLease, onCovered, onFollow, onUncover, onUnfollow
 sim/systems/dynamodb/storage-node/health:
-  sim/systems/dynamodb/storage-node/health.ts: reportHealth
+  sim/systems/dynamodb/storage-node/storage-node.ts: reportHealth
 sim/systems/dynamodb/storage-node/heartbeats:
   sim/systems/dynamodb/storage-node/heartbeats.ts: onHeartbeat, onHeartbeatReply, onHeartbeatTimer
 sim/systems/dynamodb/storage-node/heavy-hitters:
@@ -3121,7 +3119,7 @@ sim/systems/dynamodb/streams/packed:
 sim/systems/dynamodb/streams/partition-shards:
   sim/systems/dynamodb/streams/partition-shards.ts: freshPartitionShards, isOld, shardsOn, takeIn, trim
 sim/systems/dynamodb/streams/publishing:
-  sim/systems/dynamodb/streams/publishing.ts: type Publishing
+  sim/systems/dynamodb/replication-group/state.ts: type Publishing
 sim/systems/dynamodb/streams/readers:
   sim/systems/dynamodb/streams/readers.ts: admitReader, type Readers
 sim/systems/dynamodb/streams/reading:
@@ -3174,7 +3172,7 @@ sim/systems/dynamodb/transactions/coordinator:
 sim/systems/dynamodb/transactions/coordinator-state:
   sim/systems/dynamodb/transactions/coordinator-state.ts: type About, type Ask, type Asker, buggy, type CoordinatorEffects, type CoordinatorSetup, type CoordinatorState, type Detail, type PartAnswer, type Reading, type Running
 sim/systems/dynamodb/transactions/describe-transactions:
-  sim/systems/dynamodb/transactions/describe-transactions.ts: describeTransactions
+  sim/systems/dynamodb/describe.ts: describeTransactions
 sim/systems/dynamodb/transactions/finishing:
   sim/systems/dynamodb/transactions/finishing.ts: onFinish, release
 sim/systems/dynamodb/transactions/following:
@@ -3219,7 +3217,7 @@ sim/systems/metadata-2015/metadata-service:
 sim/systems/metadata-2015/request-router:
   sim/systems/metadata-2015/request-router.ts: hashOf, requestRouter, type RouterSetup, type RouterState
 sim/systems/metadata-2015/setting-texts:
-  sim/systems/metadata-2015/setting-texts.ts: changed, shown
+  sim/systems/metadata-2015/system.ts: changed, shown
 sim/systems/metadata-2015/settings:
   sim/systems/metadata-2015/settings.ts: type Config, configure, settings
 sim/systems/metadata-2015/state:

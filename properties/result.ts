@@ -5,16 +5,13 @@
 
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills } from "./bills.ts";
-import type { ConsumerProgress } from "./consumer-progress.ts";
 import type { StatusInterval, Window } from "./drawn.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LeastRun } from "./least-run.ts";
 import type { Measure, Verdict } from "./property.ts";
-import type { TokenTimeline } from "./token-levels.ts";
 import type { Usage } from "./usage.ts";
 
-export type { ConsumerProgress, ReadSoFar } from "./consumer-progress.ts";
 export type {
   DrawnMark,
   DrawnMessage,
@@ -26,7 +23,6 @@ export type {
 export type { CopyRead, CutSeen, Film, FilmRole, FilmStep, LeaseHeld } from "./film.ts";
 export type { LeastRun, NearestPass, Parting } from "./least-run.ts";
 export type { Measure } from "./property.ts";
-export type { BucketLevels, TokenTimeline } from "./token-levels.ts";
 
 export interface PropertyResult {
   readonly name: string;
@@ -211,4 +207,45 @@ export interface RunRecording {
   readonly cases: readonly CaseRecording[];
   /** What it takes to break the check that broke. Absent: none did, or nobody looked. */
   readonly leastRun?: LeastRun;
+}
+
+/** How far a consumer has read a table's stream of changes: plain data, for reports. Times in µs. */
+export interface ConsumerProgress {
+  readonly role: string;
+  readonly machine: string;
+  /** From each instant on, in the order of time. */
+  readonly steps: readonly ReadSoFar[];
+  /** While its machine was down; `until` is undefined where it stays so. */
+  readonly down: readonly { readonly from: number; readonly until: number | undefined }[];
+}
+
+export interface ReadSoFar {
+  readonly at: number;
+  /** Records, since the beginning. */
+  readonly read: number;
+  /** Since when the oldest unread record has been there; undefined: none is unread. */
+  readonly waitingSince: number | undefined;
+}
+
+/** What admission control had to give over a run: plain data, for reports. Times in µs. */
+export interface TokenTimeline {
+  /** Tables first, then partitions: those that had least left. */
+  readonly buckets: readonly BucketLevels[];
+  /** Further partitions that were asked. */
+  readonly hidden: number;
+}
+
+export interface BucketLevels {
+  /** "orders", or a partition of it. */
+  readonly name: string;
+  readonly of: "table" | "partition";
+  readonly side: "read" | "write";
+  /** Units that flow in each second: what it can serve for ever. */
+  readonly perSecond: number;
+  /** Units that it holds at most, saved for bursts. */
+  readonly full: number;
+  /** Units at hand: of a partition, where its replicas have least. */
+  readonly levels: readonly (readonly [instant: number, units: number])[];
+  /** The partition key that was asked for most, and its share of all that was asked here. */
+  readonly busiest?: { readonly key: string; readonly share: number };
 }

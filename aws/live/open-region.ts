@@ -4,6 +4,7 @@
  * before it is called again.
  */
 
+import { deflateRaw, inflateRaw } from "pako";
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
 import { recordStatuses } from "../../properties/recorders/status-recorder.ts";
 import type { StatusInterval } from "../../properties/result.ts";
@@ -20,14 +21,22 @@ import { at, type Duration, ms, seconds, toMs } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import { region } from "../../sim/systems/dynamodb/hardware.ts";
+import type { Packing } from "../../sim/systems/dynamodb/streams/packed.ts";
 import type { Wanted } from "../operations/wanted.ts";
 import type { Region, StreamAnswer, StreamQuestion } from "../region.ts";
 import { caller, isBack, type Order } from "./caller.ts";
 import { Calls, type Then } from "./calls.ts";
-import { packing } from "./packing.ts";
 import { RunTimeTables } from "./run-time-tables.ts";
 import type { StreamReply } from "./stream-reads.ts";
 import { figuresOf, isFilled } from "./table-figures.ts";
+
+/** Packs what programs rarely ask for again: old records of streams. */
+
+const packing: Packing = {
+  // A character for each byte: such a text takes no more memory than the bytes.
+  pack: (data) => Buffer.from(deflateRaw(JSON.stringify(data), { level: 1 })).toString("latin1"),
+  unpack: (text) => JSON.parse(inflateRaw(Buffer.from(text, "latin1"), { toText: true })),
+};
 
 export interface RegionOptions {
   readonly seed: number;

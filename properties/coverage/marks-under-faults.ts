@@ -1,5 +1,4 @@
 import { markFeature } from "./features.ts";
-import { numbered } from "./numbered.ts";
 
 /** Marks, each with the kinds of faults that were in force when it was left. */
 export interface MarksUnderFaults {
@@ -32,5 +31,26 @@ export function recordMarks(): MarksUnderFaults {
           .filter((bit) => (bits & (1 << bit)) !== 0)
           .map((bit) => markFeature(marks.nameOf(mark), kinds.nameOf(bit))),
       ),
+  };
+}
+
+/** Small numbers for names, so that a run counts numbers and not texts. */
+export interface Numbered {
+  /** From 0, in the order in which names come. */
+  numberOf(name: string): number;
+  nameOf(number: number): string;
+}
+
+export function numbered(): Numbered {
+  const numbers = new Map<string, number>();
+  const names: string[] = [];
+  return {
+    numberOf(name) {
+      const known = numbers.get(name);
+      if (known !== undefined) return known;
+      numbers.set(name, names.length);
+      return names.push(name) - 1;
+    },
+    nameOf: (number) => names[number]!,
   };
 }

@@ -1,14 +1,16 @@
 /** What must hold of DynamoDB, and the figures that only it has. */
 
+import { entriesOf } from "../../sim/parts/ordered-map.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaSetup } from "../../sim/systems/dynamodb/replication-group/setup.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
+import type { World } from "../property.ts";
 import type { Recorder, SystemChecks } from "../system-checks.ts";
 import { meter } from "./billing/meter.ts";
 import { readCommits } from "./commits.ts";
-import { copiesOf } from "./copies.ts";
 import { invariants } from "./every-invariant.ts";
 import { groupEnvironment } from "./exploration/group-environment.ts";
+import { replicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { headline } from "./headline.ts";
 import { dynamodbMeasures } from "./measures.ts";
@@ -61,3 +63,20 @@ const pathFigures = ({ observer, traffic }: ReturnType<typeof recordPath>): Reco
   observer,
   measures: ({ marks }) => requestPath(traffic(), marks),
 });
+
+/** By item: its value and the position of its write, as each replica that keeps items has them. */
+export function copiesOf(world: World): ReadonlyMap<string, readonly string[]> {
+  const copies = new Map<string, string[]>();
+  for (const { partition, views, logMembers } of replicationGroups(world)) {
+    const keepers = views.filter(({ address }) => !logMembers.includes(address));
+    for (const [index, { state }] of keepers.entries()) {
+      for (const [key, { value, lsn }] of entriesOf(state.items)) {
+        const name = `${partition}/${key}`;
+        const texts = copies.get(name) ?? keepers.map(() => "nothing");
+        copies.set(name, texts);
+        texts[index] = `${value} at ${lsn}`;
+      }
+    }
+  }
+  return copies;
+}

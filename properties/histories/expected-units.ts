@@ -3,9 +3,13 @@
  * a system counts is held against something else.
  */
 
-import { type History, isPaged, type Operation } from "../../sim/client/history.ts";
+import {
+  type History,
+  isPaged,
+  type Operation,
+  type PartOperation,
+} from "../../sim/client/history.ts";
 import { readUnits, writeUnits } from "../rules/capacity-units.ts";
-import { partsAsOperations, writesOf } from "./parts-as-operations.ts";
 import { mayLeave, type Possible, possibleWrites, writesByItem } from "./possible-writes.ts";
 import { requestsOf } from "./singly.ts";
 
@@ -160,3 +164,19 @@ function ofPage({ kind, page, consistency }: Operation): readonly number[] {
 
 const distinct = (units: readonly number[]): readonly number[] =>
   [...new Set(units)].sort((one, other) => one - other);
+
+/**
+ * What a transaction does with each item, as if it had been asked for by itself at the same time. A
+ * condition check is a delete: both look at what is there, and leave nothing of their own.
+ */
+export const partsAsOperations = (transaction: Operation): readonly Operation[] =>
+  (transaction.parts ?? []).map((part) => ({ ...transaction, ...part, kind: kindOf(part) }));
+
+/** Those that may have written something. */
+export const writesOf = (transaction: Operation): readonly Operation[] =>
+  partsAsOperations(transaction).filter(
+    (_, index) => transaction.parts?.[index]?.kind !== "condition-check",
+  );
+
+const kindOf = ({ kind }: PartOperation): Operation["kind"] =>
+  kind === "condition-check" ? "delete" : kind;

@@ -16,10 +16,12 @@ import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { scansAreWhole } from "../histories/scans-are-whole.ts";
 import { singly } from "../histories/singly.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import type { LoggedWrite } from "../linearizability/logged-order.ts";
+import type { World } from "../property.ts";
 import type { Timing } from "../timing.ts";
 import { setsOf } from "./copies.ts";
-import { readFinalLog } from "./final-log.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
+import { trackOplogs } from "./oplog-tree.ts";
 import { usualConcern } from "./rules/enough-members.ts";
 
 export function mongodbTiming(settings: SettingValues): Timing {
@@ -214,4 +216,18 @@ function explainNoReader({ settings, world }: RunConditions): string | undefined
   return lacksSecondary
     ? "read preference secondary cannot be met in a replica set without secondaries"
     : undefined;
+}
+
+/** By document: the clients' writes that were not rolled back, on all shards. */
+function readFinalLog(world: World): (key: string) => readonly LoggedWrite[] {
+  const oplogs = [...setsOf(world).values()].map((members) => ({
+    tree: trackOplogs(world)(members[0]!),
+    last: Math.max(...members.map(({ state }) => state.last)),
+  }));
+  return (key) =>
+    oplogs
+      .flatMap(({ tree, last }) => tree.listWrites(key, last))
+      .filter(({ change }) => change.request !== undefined)
+      .sort((one, other) => one.now - other.now)
+      .map(({ at, change: { request, value } }) => ({ request, value, version: at }));
 }

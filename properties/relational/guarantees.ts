@@ -4,6 +4,7 @@ import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { endOf } from "../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { recordsBetween } from "../../sim/parts/replicated-log.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import { explainLyingDisk, explainUnfinishedFlush } from "../disk-exemptions.ts";
 import type { Guarantee, RunConditions, SettingValues } from "../guarantee.ts";
@@ -12,11 +13,13 @@ import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { onRewrittenHistory } from "../histories/rewritten.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
+import type { LoggedWrite } from "../linearizability/logged-order.ts";
+import type { World } from "../property.ts";
 import type { Timing } from "../timing.ts";
-import { readFinalLog } from "./final-log.ts";
 import { relationalIndexesWhole } from "./finals/relational-indexes-whole.ts";
 import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
 import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";
+import { placeOf } from "./places.ts";
 
 export function relationalTiming(settings: SettingValues): Timing {
   const read = (name: string): Duration => parseDuration(settings[name]!)!;
@@ -206,4 +209,21 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     return "a server lost its disk and the standbys lag by more than maximumLagOnFailover";
   }
   return explainLyingDisk(run);
+}
+
+/** By row: its writes in the newest log of any server. */
+function readFinalLog(world: World): (key: string) => readonly LoggedWrite[] {
+  const [newest = []] = world
+    .playing(server)
+    .map(({ state: { wal } }) => recordsBetween(wal.log, 1, wal.log.last))
+    .filter(({ length }) => length > 0)
+    .sort((one, other) => placeOf(other.at(-1)!) - placeOf(one.at(-1)!));
+  const writes = new Map<string, LoggedWrite[]>();
+  for (const record of newest) {
+    for (const { key, value } of record.changes) {
+      if (!writes.has(key)) writes.set(key, []);
+      writes.get(key)!.push({ request: record.request, version: placeOf(record), value });
+    }
+  }
+  return (key) => writes.get(key) ?? [];
 }

@@ -1,6 +1,7 @@
 import { checkListAppend } from "../transactions/list-append/list-append.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import { type ModelName, modelFor } from "./chosen-model.ts";
+import { type Datum, isList } from "./datum.ts";
 import { FormatError } from "./format-error.ts";
 import { judgedObject, type ObjectVerdict, requireObservation } from "./judged-object.ts";
 import { judgedTransactions, type Level, type TransactionVerdict } from "./judged-transactions.ts";
@@ -13,11 +14,54 @@ import { queueOf } from "./objects/queues.ts";
 import { registersOf } from "./objects/registers.ts";
 import { setOf } from "./objects/sets.ts";
 import { textsOf } from "./objects/texts.ts";
-import { listReadValues, observesState } from "./observations.ts";
 import { answersAlone, paired } from "./paired.ts";
 import type { StoredCall, StoredEvent } from "./stored-call.ts";
 import { hasOperation, listHistoryOf, registerHistoryOf, withoutTimes } from "./transactions-of.ts";
-import { rejectUnsupportedWorkload } from "./unsupported-workload.ts";
+
+/** Jepsen and Maelstrom workloads that have no model here, by an operation that identifies them. */
+const workloads: ReadonlyMap<string, string> = new Map([
+  ["broadcast", "broadcast"],
+  ["send", "kafka"],
+  ["poll", "kafka"],
+  ["assign", "kafka"],
+  ["subscribe", "kafka"],
+  ["echo", "echo"],
+  ["generate", "unique-ids"],
+]);
+
+/** @throws FormatError that names the workload, so that it is not mistaken for a similar model */
+function rejectUnsupportedWorkload(events: readonly StoredEvent[]): void {
+  const event = events.find(({ f, type }) => type !== "info" && workloads.has(f));
+  if (event === undefined) return;
+  throw new FormatError(
+    event.line,
+    `the ${workloads.get(event.f)} workload (operation "${event.f}") is not supported: "quorate help check" lists the supported models`,
+  );
+}
+
+/** Which calls of a history could contradict a model. A history without any passes every check. */
+
+const blindWrites: readonly string[] = ["write", "put", "append", "add", "enqueue", "transfer"];
+
+function observesState(call: StoredCall, dialect: Dialect): boolean {
+  const { f, outcome, answer } = call;
+  if (outcome !== "ok") return outcome === "fail" && f === "cas" && dialect.failuresTell;
+  if (f === "drain") return isList(answer) && answer.length > 0;
+  if (f !== "read" && f !== "txn") return !blindWrites.includes(f);
+  return listReadValues(call).some((value) => value !== null || dialect.nilIsAValue);
+}
+
+function listReadValues({ f, outcome, asked, answer }: StoredCall): readonly Datum[] {
+  if (outcome !== "ok") return [];
+  // With several registers, a read is invoked with [KEY nil] and returns [KEY VALUE].
+  if (f === "read")
+    return [isList(asked) && asked.length === 2 && isList(answer) ? (answer[1] ?? null) : answer];
+  if (f !== "txn" || !isList(answer)) return [];
+  return answer
+    .filter(isList)
+    .filter(([name]) => name === "r" || name === "read")
+    .map((step) => step[2] ?? null);
+}
 
 /** What old logs of etcd mean: a register that starts as nil, and is then read as nil. */
 export const printed: Dialect = { initial: undefined, nilIsAValue: true, failuresTell: true };

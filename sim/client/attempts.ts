@@ -3,7 +3,6 @@
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { emptyBucketMap, insert, lookUp } from "../parts/bucket-map.ts";
 import type { Condition, Value } from "../parts/condition.ts";
-import { anotherRound } from "./another-round.ts";
 import { askBatch, onBatchAnswer } from "./batches.ts";
 import { type AnyCall, type Call, conditionOf } from "./call.ts";
 import {
@@ -19,7 +18,7 @@ import { beginTransaction, onSessionAnswer } from "./interactive.ts";
 import { itemKeyOf, itemName } from "./item-key.ts";
 import { lookAgain } from "./moving-money.ts";
 import { completed, type Found, foundBy, invoked } from "./noted.ts";
-import type { Done, Request, RequestId, Response } from "./operation.ts";
+import type { Done, Rejected, Request, RequestId, Response } from "./operation.ts";
 import { thinkAgain } from "./pacing.ts";
 import { requestOf } from "./request-of.ts";
 import { classOf, earnQuota, spendQuota, waitRange } from "./retry.ts";
@@ -275,4 +274,19 @@ export function nextFinalRead(state: ClientState, at: LocalTime, effects: Client
     attempt: 0,
   };
   tryOnce(state, errand, at, effects);
+}
+
+/** What an application asks after its transaction was cancelled because of others; undefined: no more. */
+export function anotherRound(
+  { setup }: ClientState,
+  request: LogicalRequest,
+  { reason, reasons = [] }: Rejected,
+): LogicalRequest | undefined {
+  const { cancelled } = setup.driver.retries ?? {};
+  const { transactionAttempts = 1 } = setup.settings;
+  const { round = { number: 1, before: 0 }, attempt } = request;
+  if (reason !== cancelled?.error || !reasons.includes(cancelled.reason)) return undefined;
+  if (round.number >= transactionAttempts) return undefined;
+  const before = round.before + attempt + 1;
+  return { ...request, attempt: 0, round: { number: round.number + 1, before, first: undefined } };
 }

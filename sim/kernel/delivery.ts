@@ -1,17 +1,16 @@
 /** What becomes of events that are due: held, void, queued for a processor, or handed to a role. */
 
+import { InvariantViolation } from "./assert.ts";
 import type { EventDispatcher } from "./event-dispatcher.ts";
 import type { Link } from "./hardware/link.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { Network } from "./hardware/network.ts";
-import { serviceOf } from "./hardware/service-time.ts";
 import { due, isCopy, isUnordered } from "./pending-events.ts";
-import { recordKind } from "./record-kind.ts";
 import type { Address, AnyMessage } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { Run } from "./run.ts";
 import type { Starter } from "./starter.ts";
-import type { LocalTime, SimTime } from "./time.ts";
+import type { Duration, LocalTime, SimTime } from "./time.ts";
 import { noIndex, traced } from "./trace/trace.ts";
 
 export class Delivery {
@@ -202,4 +201,24 @@ export class Delivery {
   private hold(slot: number, machine: Machine): void {
     machine.held.push({ slot, since: this.run.now });
   }
+}
+
+/** How long a core is busy with the message, as its role states it; 0 if it states nothing. */
+export function serviceOf(instance: RoleInstance, message: AnyMessage): Duration {
+  const { role } = instance;
+  if (role.serviceTime === undefined) return 0 as Duration;
+  const service = role.serviceTime(message, instance.setup);
+  if (!(Number.isInteger(service) && service >= 0)) {
+    throw new InvariantViolation(
+      `${instance.address} states ${service} µs of service for ${message.kind}, expected a whole length`,
+    );
+  }
+  return service;
+}
+
+/** A record's kind, where records have kinds: the label of its completion in the trace. */
+export function recordKind(record: unknown): string {
+  if (typeof record !== "object" || record === null) return "record";
+  const { kind } = record as { readonly kind?: unknown };
+  return typeof kind === "string" ? kind : "record";
 }

@@ -1,5 +1,6 @@
 import { parseStatement } from "../../../sim/systems/dynamodb/documents/partiql/parse-statement.ts";
 import type { Statement } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
+import { readDocument } from "../../../sim/systems/dynamodb/documents/read-value.ts";
 import { ApiError, invalid } from "../api-error.ts";
 import type { Context, Handler } from "../context.ts";
 import { attributesOf } from "../items/returned.ts";
@@ -7,8 +8,21 @@ import { answerToWrite, change } from "../items/writing.ts";
 import type { Asked } from "../shapes/requests.ts";
 import { tableInUse } from "../tables/status.ts";
 import { type Change, placeChange } from "./changing.ts";
-import { pageToken, startOf } from "./page-token.ts";
-import { select } from "./selecting.ts";
+import { type Start, select } from "./selecting.ts";
+
+/** Where a SELECT goes on, as the text that its caller gives back. */
+
+const pageToken = (start: Start): string => btoa(encodeURIComponent(JSON.stringify(start)));
+
+function startOf(token: string): Start {
+  try {
+    const { query, last } = JSON.parse(decodeURIComponent(atob(token))) as Partial<Start>;
+    if (!Number.isInteger(query)) throw new TypeError("not made here");
+    return { query: query!, ...(last === undefined ? {} : { last: readDocument(last) }) };
+  } catch {
+    throw invalid("NextToken does not match request");
+  }
+}
 
 export const executeStatement: Handler<"ExecuteStatement"> = async (request, context) => {
   const statement = parsed(request);

@@ -1,6 +1,5 @@
 /** The stream of a table: switched on again, it is another one, with a label of its own. */
 
-import { isoTime } from "../../clock/iso-time.ts";
 import { invalid, invalidValue } from "../api-error.ts";
 import type { Asked } from "../shapes/requests.ts";
 import type { StreamOfTable } from "./table.ts";
@@ -24,3 +23,6 @@ export function newStream(
     stream: { view: StreamViewType, label, arn: `${tableArn}/stream/${label}`, isOn: true },
   };
 }
+
+/** The instant as ISO 8601, in UTC and without a zone: labels of streams are such texts. */
+const isoTime = (milliseconds: number): string => new Date(milliseconds).toISOString().slice(0, -1);

@@ -1,10 +1,32 @@
 /** What the runs of a sweep have reached together. */
 
+import { readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { featureCounts, marksOf } from "../../../properties/coverage/features.ts";
 import { onlyNew } from "./known-runs.ts";
-import { marksNeverLeft } from "./marks-in-code.ts";
+import { codeIn } from "./program-mark.ts";
 import { inPlanOrder } from "./results-file.ts";
 import type { Place, SeedLine } from "./seed-line.ts";
+
+const oneMark = /\.mark\(\s*(?:"([^"]+)"|[^;"]*(?:"[^"]+"[^;"]*)?\? "([^"]+)" : "([^"]+)")/g;
+
+/**
+ * Marks that protocol code may leave and `left` does not have: of those folders of which it has some, as
+ * a run that never came to a folder says nothing about it. Marks whose names are put together while the
+ * program runs are not among them.
+ */
+function marksNeverLeft(left: ReadonlySet<string>): readonly string[] {
+  const protocols = fileURLToPath(new URL("../../../sim/", import.meta.url));
+  const folders = new Map<string, string[]>();
+  for (const file of codeIn(protocols)) {
+    const marks = [...readFileSync(join(protocols, file), "utf8").matchAll(oneMark)];
+    const names = marks.flatMap(([, ...found]) => found.filter((name) => name !== undefined));
+    folders.set(dirname(file), [...(folders.get(dirname(file)) ?? []), ...names]);
+  }
+  const reached = [...folders.values()].filter((marks) => marks.some((mark) => left.has(mark)));
+  return [...new Set(reached.flat())].filter((mark) => !left.has(mark)).sort();
+}
 
 export interface Coverage {
   /** Different ones, of all runs. */

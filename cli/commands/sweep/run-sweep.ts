@@ -8,7 +8,7 @@ import { fields, type Paint, paintFor, widthOf } from "../../terminal/terminal.t
 import { formatVersion, readVersion } from "../../version.ts";
 import { shrunkText } from "../shrink/shrink-failure.ts";
 import { renewList } from "../stored/keep-list.ts";
-import { coverageText } from "./coverage-text.ts";
+import type { Coverage } from "./coverage.ts";
 import { sizeOf } from "./plan.ts";
 import { type Judges, judgesHere } from "./pool.ts";
 import { addressText } from "./redis/address.ts";
@@ -140,4 +140,25 @@ function effort(io: Io, { path }: SweepFolder, { seconds, runs }: Timing): strin
     ["page", shown(io, join(path, "sweep.html"))],
   ];
   return `\n${fields(lines, widthOf(io.out))}`;
+}
+
+/** What runs came to, in a few lines; `runs`: how many there were. */
+function coverageText(coverage: Coverage, runs: number, width: number): string {
+  const { features, moves, groups, marks, plateau, marksNeverLeft, sometimes } = coverage;
+  const sorts = `${countOf(moves, "move")} of roles, ${countText(groups)} of groups, ${countOf(marks, "coverage point")} under faults`;
+  const lines: readonly (readonly [string, string])[] = [
+    ["reached", `${countOf(features, "feature")}: ${sorts}`],
+    ["plateau", `nothing new in the last ${countText(plateau)} of ${countOf(runs, "run")}`],
+    ...(marksNeverLeft.length === 0 ? [] : [["never", marksNeverLeft.join(", ")] as const]),
+    ...sometimes.map(
+      ({ scenario, case: inCase, property, met, runs: of }) =>
+        [
+          "sometimes",
+          printable(
+            `${scenario} (${inCase}): ${property} in ${countText(met)} of ${countOf(of, "run")}`,
+          ),
+        ] as const,
+    ),
+  ];
+  return `\n${fields(lines, width)}`;
 }

@@ -3,15 +3,14 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { sweepPageSign } from "../../../reports/sweep/sweep-page.ts";
-import { filePath, isFile } from "../../catalog/user-scenario/path.ts";
+import { filePath, inFileNames, isFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { checkFolder, shown, writingInto } from "../../run-store/store.ts";
 import { clearLeftovers } from "../../run-store/temp-paths.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
-import { textOf } from "../stored/folders.ts";
-import { storedReports } from "../stored/reports.ts";
+import { addressOf, foldersIn, jsonFile, textOf } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
 import { type Plan, planName } from "./plan.ts";
@@ -166,4 +165,25 @@ export function keepPage(io: Io, path: string): void {
     reports: storedReports(join(io.directory, "store"), results.head.scenarios, path),
   });
   writingInto(io, path, () => replaceFile(join(path, names.page), [page]));
+}
+
+/**
+ * Reports of runs of these scenarios in a store: their addresses, seen from the folder `from`, by the
+ * fingerprints of the runs.
+ */
+function storedReports(
+  store: string,
+  scenarios: readonly string[],
+  from: string,
+): ReadonlyMap<string, string> {
+  const found = scenarios.flatMap((scenario) => {
+    const folder = join(store, inFileNames(scenario));
+    return foldersIn(folder).flatMap((name) => {
+      const run = jsonFile(join(folder, name, "config.json"));
+      const report = join(folder, name, "report.html");
+      if (typeof run?.fingerprint !== "string" || !existsSync(report)) return [];
+      return [[run.fingerprint, addressOf(from, report)] as const];
+    });
+  });
+  return new Map(found);
 }

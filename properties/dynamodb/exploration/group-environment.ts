@@ -1,16 +1,20 @@
 /** Two clients of one replication group, and the promises that are to hold after each step. */
 
-import type { Environment, Judged, SearchStep } from "../../../sim/kernel/search/environment.ts";
+import type {
+  Asking,
+  Environment,
+  Judged,
+  SearchStep,
+} from "../../../sim/kernel/search/environment.ts";
 import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
 import { callsText } from "../../model-checker/calls.ts";
 import { noLegalOrder } from "../../model-checker/no-legal-order.ts";
 import { oneOfEach } from "../../model-checker/one-of-each.ts";
-import { callsAfter } from "../../model-checker/two-clients.ts";
+import { callsAfter, nextAskings as nextOf } from "../../model-checker/two-clients.ts";
 import { tellsOfPromise } from "../groups/tells-of-promise.ts";
 import { checks, type GroupStep, textAt } from "./group-judge.ts";
 import { freshMemory, type GroupMemory } from "./group-memory.ts";
-import { nextAskings } from "./two-clients.ts";
 
 /** So many operations, puts and strong gets in turns, on a group of so many. */
 export function groupEnvironment(operations: number, players: number): Environment<GroupMemory> {
@@ -85,3 +89,9 @@ function longer(committed: readonly string[], state: ReplicaState): readonly str
   }
   return all;
 }
+
+/** The clients' next requests, as a router forwards them. */
+export const nextAskings = ({ calls }: GroupMemory, players: number): readonly Asking[] =>
+  nextOf(calls, players, (request): DynamoMessage => {
+    return { kind: "forward", turn: request.request + 1, request };
+  });

@@ -1,5 +1,6 @@
 /** From a scenario's words to a simulation: machines, placements, clients, faults. */
 
+import type { Property } from "../../../properties/property.ts";
 import { driverOf, systemTiming } from "../../../properties/system-checks.ts";
 import { storedBefore } from "../../../sim/client/request-log/recorded-before.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
@@ -10,9 +11,11 @@ import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import type { NetworkSpec, Placement } from "../../../sim/kernel/topology.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import {
   type Case,
   defaultSettle,
+  type Expectation,
   type Scenario,
   type Tenant,
   type Topology,
@@ -21,7 +24,31 @@ import { type ClientGroup, clientGroupsOf, clientPlacements, machinesOf } from "
 import type { Phases } from "./phases.ts";
 import { randomFaultsOf } from "./random-faults.ts";
 import { refuseUnknownConsistency } from "./unknown-consistency.ts";
-import { refuseUnknownPromises } from "./unknown-promises.ts";
+
+/** Throws a RangeError if a case expects something that nobody can judge: a sentence with the nearest kind. */
+export function refuseUnknownPromises(expect: readonly Expectation[]): void {
+  for (const [index, expectation] of expect.entries()) {
+    const property: Partial<Property> | undefined = expectation?.property;
+    if (property === undefined) {
+      throw new RangeError(
+        `Expectation ${index + 1} has no property; expected one made by holds(…) or breaks(…).`,
+      );
+    }
+    const { kind, name } = property;
+    if (kind !== undefined && kind in kinds) continue;
+    throw new RangeError(
+      `The property "${name}" has the kind "${kind}"; ${suggestNearest(String(kind), Object.keys(kinds))}.`,
+    );
+  }
+}
+
+const kinds: Readonly<Record<Property["kind"], true>> = {
+  invariant: true,
+  history: true,
+  final: true,
+  figure: true,
+  sometimes: true,
+};
 
 /** Everything that decides a run, but for the seed and the mode. */
 export interface Assembled {

@@ -9,17 +9,18 @@ import type { CaseRecording, CaseResult, Headings } from "../../../properties/re
 import { stalenessCurves } from "../../../properties/staleness/curves.ts";
 import { checksOf, driverOf } from "../../../properties/system-checks.ts";
 import { turningPoints } from "../../../properties/turning-points.ts";
+import { client } from "../../../sim/client/client.ts";
+import type { LogicalRequest } from "../../../sim/client/client-state.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
-import { at, type Duration, type SimTime } from "../../../sim/kernel/time.ts";
+import { after, at, type Duration, ms, type SimTime } from "../../../sim/kernel/time.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";
 import type { Case } from "../scenario.ts";
 import { type Assembled, forgetBeginning } from "./assemble.ts";
 import { bandsOf } from "./bands.ts";
 import { type CaseFingerprint, recordFingerprint } from "./case-fingerprint.ts";
 import { shownClientSettings } from "./client-settings.ts";
-import { comeToRest } from "./come-to-rest.ts";
 import { planFilm } from "./film/film.ts";
 import { withConsumers } from "./film/with-consumers.ts";
 import { invariantsFor } from "./invariants-for.ts";
@@ -33,6 +34,27 @@ import { systemRoles } from "./system-roles.ts";
 import { watchAgain } from "./watch-again.ts";
 import { closeUps } from "./windows.ts";
 import { worldOf } from "./world-of.ts";
+
+/**
+ * Callers who wait long between their attempts still write when the final reads are over. A write takes a moment
+ * to reach all replicas: a run does not end within it, or replicas would seem to differ.
+ */
+
+const step = ms(10);
+const mostSteps = 100;
+
+export function comeToRest(simulation: Simulation): void {
+  if (!callersOf(simulation).some(({ waiting }) => [...waiting.values()].some(isOfLoad))) return;
+  for (let steps = 0; steps < mostSteps; steps += 1) {
+    simulation.runUntil(after(simulation.now, step));
+    const asked = callersOf(simulation).flatMap(({ pending }) => [...pending.values()]);
+    if (!asked.some(({ errand }) => isOfLoad(errand))) return;
+  }
+}
+
+const callersOf = ({ world }: Simulation) => world.playing(client).map(({ state }) => state);
+
+const isOfLoad = ({ phase }: LogicalRequest): boolean => phase === "load";
 
 export interface CaseOptions {
   readonly seed: number;

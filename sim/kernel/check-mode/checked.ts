@@ -27,7 +27,6 @@ import type { Run } from "../run.ts";
 import type { LocalTime } from "../time.ts";
 import { canonicalText } from "../trace/canonical-text.ts";
 import { compareChanged, refuseOddities } from "./compare-states.ts";
-import { guarded } from "./guarded.ts";
 import { deepFreeze, type Effort, sameData, thawed } from "./plain-data.ts";
 
 enableMapSet();
@@ -200,4 +199,25 @@ function differs(
     `${instance.address}, run twice on the same event, gives another ${what}: first ` +
       `${excerpt(first)}, then ${excerpt(second)}`,
   );
+}
+
+/** Says what a handler did when it wrote to something frozen, or used a draft of an earlier event. */
+export function guarded<T>(instance: RoleInstance, call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    if (error instanceof InvariantViolation || !(error instanceof Error)) throw error;
+    if (/revoked/.test(error.message)) {
+      throw new InvariantViolation(
+        `${instance.address} keeps a part of its state outside of it, from one event to another`,
+      );
+    }
+    if (/read only|not extensible|frozen|[Cc]annot (delete|define|assign)/.test(error.message)) {
+      throw new InvariantViolation(
+        `${instance.address} changes what it may only read: a message, a record, its setup, or an ` +
+          `object that it has put into one (${error.message})`,
+      );
+    }
+    throw error;
+  }
 }

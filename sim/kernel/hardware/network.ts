@@ -10,6 +10,7 @@
 import { InvariantViolation } from "../assert.ts";
 import type { DeliveryVerdict, Fault } from "../fault.ts";
 import { due, isCopy, isUnordered } from "../pending-events.ts";
+import { type Sampler, sampler } from "../random/distribution.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Address, AnyMessage } from "../role.ts";
 import type { RoleInstance } from "../role-instance.ts";
@@ -19,8 +20,29 @@ import type { Duration, SimTime } from "../time.ts";
 import type { NetworkSpec } from "../topology.ts";
 import { traced } from "../trace/trace.ts";
 import { Link } from "./link.ts";
-import { LinkDelays } from "./link-delays.ts";
 import type { Machine } from "./machine.ts";
+
+/** The delays of a network between zones, each compiled when a link first needs it. */
+export class LinkDelays {
+  private readonly spec: NetworkSpec;
+  /** By zone, and by the other's zone. */
+  private readonly samplers = new Map<string, Map<string, Sampler>>();
+
+  constructor(spec: NetworkSpec) {
+    this.spec = spec;
+  }
+
+  between(from: string, to: string): Sampler {
+    let compiled = this.samplers.get(from)?.get(to);
+    if (compiled === undefined) {
+      const otherwise = from === to ? this.spec.withinZone : this.spec.acrossZones;
+      compiled = sampler(this.spec.pairs?.[`${from}>${to}`] ?? otherwise);
+      const others = this.samplers.get(from) ?? new Map<string, Sampler>();
+      this.samplers.set(from, others.set(to, compiled));
+    }
+    return compiled;
+  }
+}
 
 /** A fault that filters messages, with the stream it draws from. */
 export interface FilteringFault {

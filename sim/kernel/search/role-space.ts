@@ -23,9 +23,31 @@ import { Layout } from "./layout.ts";
 import { down, type Happening, type Outcome } from "./local-steps.ts";
 import { Memories } from "./memories.ts";
 import { type Bounds, Rows, type SeatedPlayer } from "./rows.ts";
-import { settled } from "./settled.ts";
 import type { StateSpace, Visit } from "./state-space.ts";
 import { TriedStep } from "./tried-step.ts";
+
+/** Far more than any group takes to come to rest. */
+const mostSteps = 10_000;
+
+/** The state in which everything under way in `row` has arrived and is written. */
+export function settled(row: Int32Array, expand: StateSpace["expand"]): Int32Array {
+  const calm = Int32Array.from(row);
+  const next = new Int32Array(row.length);
+  for (let steps = 0; steps < mostSteps; steps++) {
+    let found: Int32Array | undefined;
+    let isWrong = false;
+    expand(calm, next, (choice, wrong) => {
+      const { kind } = choiceOf(choice);
+      if (found !== undefined || (kind !== "deliver" && kind !== "flush")) return;
+      found = Int32Array.from(next);
+      isWrong = wrong !== undefined;
+    });
+    // What goes wrong already here is for the search to find.
+    if (found === undefined || isWrong) return calm;
+    calm.set(found);
+  }
+  throw new InvariantViolation(`the roles have not come to rest after ${mostSteps} steps`);
+}
 
 export interface RoleSpaceOptions<Memory extends object> {
   readonly players: readonly SeatedPlayer[];

@@ -1,7 +1,7 @@
 /**
  * An enactor, one in each zone: at its turn it takes the newest plan, checks that it is newer than
  * the one applied, and works through the endpoints, record by record; when all are done it cleans up
- * old plans (`clean-up.ts`). As in 2025 the check is made once, at the start: what others apply while
+ * old plans. As in 2025 the check is made once, at the start: what others apply while
  * it works, it never learns, and overwrites (PES25).
  *
  * With compare-and-set every act names the generation that it replaces, and is refused if another is
@@ -11,9 +11,8 @@
 
 import type { Role } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { beginCleanUp, onListed } from "./clean-up.ts";
 import { describe } from "./describe.ts";
-import type { DnsEffects, DnsMessage, Fetched, Pointed } from "./messages.ts";
+import type { DnsEffects, DnsMessage, Fetched, Listed, Pointed } from "./messages.ts";
 import { ask, type EnactorSetup, type EnactorState, nextNumber, sendAgain } from "./questions.ts";
 
 export const enactor: Role<EnactorState, DnsMessage, never, EnactorSetup> = {
@@ -94,4 +93,31 @@ function onPointed(state: EnactorState, { outcome, current }: Pointed, effects: 
 function giveUp(state: EnactorState, why: string, effects: DnsEffects): void {
   state.application = undefined;
   effects.mark(`gave-up-${why}`);
+}
+
+/**
+ * Clean-up: an enactor that has applied a plan deletes those that are many generations older. As in
+ * 2025 it takes for granted that nobody uses what is that old (PES25).
+ */
+
+export function beginCleanUp(state: EnactorState, effects: DnsEffects): void {
+  effects.mark("plan-applied");
+  ask(state, { kind: "list", number: nextNumber(state) }, effects);
+}
+
+export function onListed(
+  state: EnactorState,
+  { stored, referenced }: Listed,
+  effects: DnsEffects,
+): void {
+  const { bugs, keptGenerations } = state.setup.config;
+  const applied = state.application!.generation;
+  const newest = stored.reduce((most, each) => Math.max(most, each), 0);
+  const base = bugs.includes("age-from-the-newest-plan") ? newest : applied;
+  const spared = bugs.includes("references-read-too-early") ? referenced : [];
+  const generations = stored.filter(
+    (each) => each < base - keptGenerations && !spared.includes(each),
+  );
+  if (generations.length === 0) state.application = undefined;
+  else ask(state, { kind: "delete-plans", number: nextNumber(state), generations }, effects);
 }

@@ -1,18 +1,39 @@
 /** The incident's parts, laid out: load balancers and a pool in each zone, an enactor in each. */
 
 import { constant } from "../../kernel/random/distribution.ts";
-import type { Address, AnyRole } from "../../kernel/role.ts";
+import type { Address, AnyRole, Role } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
+import { emptyStore, type ItemStore } from "../../parts/item-store.ts";
+import { meteredAnswer } from "../../parts/metered-answer.ts";
+import { settingTexts } from "../../parts/setting-texts.ts";
+import { bugs } from "./bugs.ts";
 import { connectionPool } from "./connection-pool.ts";
+import { describe } from "./describe.ts";
 import { dnsService } from "./dns-service.ts";
 import { enactor } from "./enactor.ts";
 import { loadBalancer } from "./load-balancer.ts";
+import type { DnsMessage } from "./messages.ts";
 import { operator } from "./operator.ts";
 import { planner } from "./planner.ts";
-import { changed, shown } from "./setting-texts.ts";
-import { type Config, configure } from "./settings.ts";
-import { table } from "./table.ts";
+import { type Config, configure, settings } from "./settings.ts";
+
+/** The table behind the load balancers: one copy, and sound. The incident was about finding it. */
+
+export const table: Role<ItemStore, DnsMessage, never, object> = {
+  name: "table",
+  describe,
+  start: emptyStore,
+  handle(state, event, effects) {
+    if (event.kind !== "message" || event.message.kind !== "forward") return;
+    const { client, pool, request } = event.message;
+    const response = meteredAnswer(state, request);
+    effects.send(event.from, { kind: "reply", client, pool, response });
+  },
+};
+
+/** The settings as texts. */
+export const { shown, changed } = settingTexts<Config>(settings, bugs);
 
 /** The machine of the DNS service, for faults; it stands in the first zone. */
 export const dnsMachine = "dns";

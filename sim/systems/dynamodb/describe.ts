@@ -10,11 +10,11 @@ import type { ChangeDocument, IndexWrite, Replicate } from "./messages/own.ts";
 import type { Route } from "./messages/path.ts";
 import type { DiskRecord, LogRecord, NodeRecord } from "./messages/records.ts";
 import type { TableRecord } from "./messages/tables.ts";
+import type { TransactionMessage, TransactionPart } from "./messages/transactions.ts";
 import type { DynamoMessage } from "./messages.ts";
 import type { ConsumerRecord } from "./streams/consumer/state.ts";
 import { describeStream } from "./streams/describe-streams.ts";
 import type { StreamCheckpoint } from "./streams/shards.ts";
-import { describeTransactions } from "./transactions/describe-transactions.ts";
 
 export function describe(
   item: DynamoMessage | DiskRecord | NodeRecord | ConsumerRecord | TableRecord | StreamCheckpoint,
@@ -227,4 +227,26 @@ function describeRecords(records: readonly LogRecord[]): string {
   if (records.length > 1) return `records ${first.lsn}..${last.lsn}`;
   const what = first.key === "" ? "own" : `r${first.request} ${first.key}=${first.value ?? "none"}`;
   return `record ${first.lsn} ${what}`;
+}
+
+/** Messages of transactions in the words of the paper, for traces: "prepare-part t7 orders key". */
+
+export function describeTransactions(message: TransactionPart | TransactionMessage): string {
+  switch (message.kind) {
+    case "prepare-part":
+    case "commit-part": {
+      const { id, action } = message.part;
+      return `${message.kind} r${message.request} of ${id}, ${action.kind} ${message.table} ${message.key}`;
+    }
+    case "cancel-part":
+      return `cancel-part r${message.request} of ${message.id}, ${message.table} ${message.key}`;
+    case "write-together":
+      return `write-together r${message.request}, ${counted(message.actions.length, "item")} of ${message.table}`;
+    case "read-part":
+      return `read-part r${message.request} ${message.table} ${message.key}`;
+    case "stalled":
+      return `stalled ${message.id}, waited for by ${message.table} ${message.key}`;
+    case "finish-transaction":
+      return `finish-transaction ${message.id}`;
+  }
 }

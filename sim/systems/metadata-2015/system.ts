@@ -3,11 +3,15 @@
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
+import { settingTexts } from "../../parts/setting-texts.ts";
+import { bugs } from "./bugs.ts";
 import { metadataService } from "./metadata-service.ts";
 import { requestRouter } from "./request-router.ts";
-import { changed, shown } from "./setting-texts.ts";
-import { type Config, configure } from "./settings.ts";
+import { type Config, configure, settings } from "./settings.ts";
 import { storageServer } from "./storage-server.ts";
+
+/** The settings as texts. */
+export const { shown, changed } = settingTexts<Config>(settings, bugs);
 
 /** The machine of the metadata service, for faults; it stands in the first zone. */
 export const metadataMachine = "metadata";

@@ -10,7 +10,6 @@ import type { DynamoMessage } from "../messages.ts";
 import type { DecidedTables } from "../table-life/decided-tables.ts";
 import type { TableSpec } from "../tables.ts";
 import type { MoveUnderWay } from "./move-under-way.ts";
-import type { PendingSplit } from "./pending-split.ts";
 import type { TableChange } from "./table-changes.ts";
 
 /** Update of a storage machine: whoever is there is drained at this time. */
@@ -117,3 +116,11 @@ export const freshControl = (self: Address, setup: ControlSetup, at: LocalTime):
 
 export const hasFleet = (state: UpdatesState | ControlState): state is ControlState =>
   "reports" in state;
+
+/** A split that is being worked on. */
+export interface PendingSplit {
+  /** As last asked for. */
+  at: string;
+  leader: Address;
+  wanted: LocalTime;
+}

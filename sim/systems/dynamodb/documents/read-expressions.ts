@@ -2,9 +2,10 @@
 
 import type { AttributeValue, Document } from "./document.ts";
 import type { Condition, Path, UpdateAction } from "./expression.ts";
+import { ExpressionReader } from "./expression-reader.ts";
 import { parseCondition } from "./parse-condition.ts";
-import { parseProjection } from "./parse-projection.ts";
 import { parseUpdate } from "./parse-update.ts";
+import { clashOf } from "./paths-apart.ts";
 import { mapOf, readValue, textOf } from "./read-value.ts";
 import { type Substitutions, substitutions } from "./substitutions.ts";
 import { BareValidationError, ValidationError } from "./validation-error.ts";
@@ -109,4 +110,18 @@ function refuseUnused(parameter: Defined, defined: object, used: ReadonlySet<str
   throw new ValidationError(
     `Value provided in ${parameter} unused in expressions: keys: {${unused.join(", ")}}`,
   );
+}
+
+/** `ProjectionExpression`: document paths with commas between them. */
+
+export function parseProjection(text: string, given: Substitutions): Path[] {
+  const reader = new ExpressionReader("ProjectionExpression", text, given);
+  const paths = [reader.documentPath()];
+  while (reader.took(",")) paths.push(reader.documentPath());
+  if (!reader.sees("end")) reader.refuseToken();
+  reader.refuseFirst("word");
+  reader.refuseFirst("path");
+  const clash = clashOf(paths);
+  if (clash !== undefined) reader.refuse(clash);
+  return paths;
 }

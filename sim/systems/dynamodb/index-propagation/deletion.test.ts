@@ -2,7 +2,7 @@ import test from "ava";
 import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { byIndex } from "../request-path/by-index.ts";
+import { byIndex } from "../request-path/request-router.ts";
 import { tryOut } from "../small-fleet.test-helper.ts";
 import type { IndexSpec } from "../tables.ts";
 

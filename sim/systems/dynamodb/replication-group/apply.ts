@@ -11,7 +11,7 @@ import type { ReplicaEffects } from "../messages.ts";
 import { applyTable } from "../table-life/at-replicas.ts";
 import { announceRoute } from "./announce.ts";
 import { applyFollowed, followedByAll } from "./followed.ts";
-import { takeSum } from "./healing/take-sum.ts";
+import { sumOf } from "./healing/checksum.ts";
 import { groupOf, noteDelete } from "./membership.ts";
 import { applySplit } from "./split-off.ts";
 import { buggy, isLeading, type ReplicaState } from "./state.ts";
@@ -122,4 +122,17 @@ export function writeCheckpoint(state: ReplicaState, effects: ReplicaEffects): v
     records: recordsBetween(state.log, state.log.first, state.log.last),
     group: groupOf(state),
   });
+}
+
+/** A scrub's record is applied: all members take their checksums as of the same position (§5.3). */
+
+export function takeSum(state: ReplicaState, lsn: Lsn, effects: ReplicaEffects): void {
+  const { upkeep, leader, self } = state;
+  if (upkeep === undefined || state.setup.kind === "log") return;
+  const sum = sumOf(state.items);
+  if (state.role === "leader") {
+    upkeep.scrub = { lsn, sums: new Map([[self, sum]]) };
+  } else if (leader !== undefined && leader !== self) {
+    effects.send(leader, { kind: "scrubbed", lsn, sum });
+  }
 }

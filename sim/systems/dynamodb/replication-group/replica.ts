@@ -9,6 +9,8 @@
 import { assertNever } from "../../../kernel/assert.ts";
 import type { Address, Event, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import { onGroupPersisted } from "../../../parts/consensus/member.ts";
+import { finishRecovery } from "../../../parts/consensus/recovery.ts";
 import { admitOnce } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
 import { meetsAnotherRegion, noteOrigin } from "../global-tables/conflicts.ts";
@@ -24,12 +26,13 @@ import { onStreamKept } from "../streams/follow-stream.ts";
 import { answerPending } from "./answers.ts";
 import { noteNodeLease } from "./delegation.ts";
 import { onPeer } from "./from-peers.ts";
+import { inGroup } from "./group.ts";
+import { beReady } from "./healing/join.ts";
 import { turnedAway } from "./healing/non-members.ts";
 import { keepHouse } from "./housekeeping.ts";
 import { onWrite } from "./leader.ts";
 import { refuse } from "./lease.ts";
 import { onPage } from "./pages.ts";
-import { onPersisted } from "./persisted.ts";
 import { onFetched, onRead, onReadPart } from "./reads.ts";
 import { startReplica } from "./restart.ts";
 import type { ReplicaSetup } from "./setup.ts";
@@ -143,4 +146,22 @@ function onRequest(
     default:
       return assertNever(request);
   }
+}
+
+/** The disk has done what was asked: whoever waits for that can be told now. */
+
+export function onPersisted(
+  state: ReplicaState,
+  record: DiskRecord,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  if (record.kind === "formatted") return;
+  if (record.kind !== "checkpoint") return onGroupPersisted(inGroup(state, at, effects), record);
+  const { promised, upTo, records } = record;
+  if (promised > state.promiseDurable) state.promiseDurable = promised;
+  if (upTo > state.durable) state.durable = upTo;
+  if (state.role === "recovering") finishRecovery(state, effects);
+  if (state.role === "joining") beReady(state, at, effects);
+  onGroupPersisted(inGroup(state, at, effects), { kind: "records", records, committed: upTo });
 }

@@ -14,7 +14,6 @@ import type { Locals } from "../index-propagation/locals.ts";
 import type { Purging } from "../index-propagation/purging-state.ts";
 import type { ChildGroup, Item, LogRecord, TableNow } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
-import type { Publishing } from "../streams/publishing.ts";
 import type {
   Joining,
   Maintenance,
@@ -111,3 +110,11 @@ export interface ReplicaState extends MemberState<LogRecord> {
 
 export const buggy = (state: ReplicaState, bug: Bug): boolean =>
   state.setup.config.bugs.includes(bug);
+
+/** As leader: what the server of the shard has. */
+export interface Publishing {
+  /** On its disk, as far as it has said. */
+  kept: Lsn;
+  /** A batch is under way. */
+  waiting: boolean;
+}

@@ -24,11 +24,10 @@ import type { Throttle } from "../errors.ts";
 import type { AnyRequest } from "../messages/own.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { askForTables } from "../table-life/following.ts";
-import type { TableSpec } from "../tables.ts";
+import { holdsAll, indexTable, isGlobal, type TableSpec } from "../tables.ts";
 import { onNotLeader, onResponse } from "./answers.ts";
 import { awaitTokens, noLongerWaiting, watchTokens } from "./awaiting-tokens.ts";
 import { batchOf, openBatch } from "./batches.ts";
-import { byIndex } from "./by-index.ts";
 import { answerClient } from "./conclude.ts";
 import { isDuplicateWrite } from "./duplicate-writes.ts";
 import { noteLastHeard } from "./leader-hints.ts";
@@ -246,4 +245,27 @@ function pendingOf(client: Address, request: AnyRequest, at: LocalTime): Pending
     asked: 0,
     askedAt: at,
   };
+}
+
+/** Queries and scans by an index: a global one is a table of its own, a local one is in the table. */
+
+/**
+ * The request as the routers' map knows where to bring it. Undefined: there is no such index, or it
+ * is a global one, which gives no strong reads and nothing but what it holds (developer guide, GSI).
+ */
+export function byIndex(
+  { tables }: Pick<RouterSetup, "tables">,
+  request: AnyRequest,
+  at: LocalTime,
+): AnyRequest | undefined {
+  if (!isPageRequest(request) || request.index === undefined) return request;
+  const { index, ...page } = request;
+  const indexes = tables?.get(page.table ?? "")?.indexes ?? [];
+  const spec = indexes.findLast(({ name, called = name }) => called === index);
+  if (spec === undefined) return undefined;
+  if (!isGlobal(spec)) return request;
+  const isGone = spec.until !== undefined && at >= spec.until;
+  const lacks = page.fetches === true && !holdsAll(spec);
+  if (isGone || lacks || page.consistency === "strong") return undefined;
+  return { ...page, table: indexTable(page.table ?? "", spec.name) };
 }

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { RequestId, Scan } from "../../../client/operation.ts";
 import { wholeRange, whyNotCovering } from "../../../parts/key-range.ts";
-import { byIndex } from "./by-index.ts";
+import { byIndex } from "./request-router.ts";
 import { wantedRange } from "./requests.ts";
 
 const scan: Scan = {

@@ -12,7 +12,6 @@ import type { DynamoMessage } from "../messages.ts";
 import { askForTables } from "../table-life/following.ts";
 import { armCapacityReports, onAllocations, onCapacityTimer, onRatesChanged } from "./capacity.ts";
 import { dropIfWithdrawn, onCovered, onFollow, onUncover, onUnfollow } from "./delegated-leases.ts";
-import { reportHealth } from "./health.ts";
 import { onHeartbeat, onHeartbeatReply, onHeartbeatTimer } from "./heartbeats.ts";
 import {
   onDrainNode,
@@ -129,4 +128,13 @@ function onMessage(
     default:
       throw new RangeError(`a storage node has no use for "${message.kind}" from ${from}`);
   }
+}
+
+/** A storage node tells the control plane at regular intervals that it is well, and no more. */
+
+export function reportHealth({ setup }: NodeState, effects: NodeEffects): void {
+  if (setup.control === undefined) return;
+  const { healthReport } = setup.config;
+  effects.send(setup.control, { kind: "node-health" });
+  effects.setTimer("health", healthReport, healthReport);
 }

@@ -93,7 +93,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "clock-jump", machine: "a", by: 5, ...spell }],
-    'Fault 1 (clock-jump): there is no field "until"; expected from, machine or by.',
+    'Fault 1 (clock-jump): there is no field "until"; expected machine, by or from.',
   ],
 ];
 

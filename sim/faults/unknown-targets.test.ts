@@ -31,7 +31,7 @@ test("a zone is not taken for a machine, nor a machine for a zone", (t) => {
     message: /expected a machine that exists/,
   });
   t.throws(() => refuseUnknownTargets([zoneOutage({ zone: "storage-a", ...spell })], known), {
-    message: /expected a zone that exists: the nearest is "a"/,
+    message: /expected a zone that exists: a, b or c/,
   });
 });
 

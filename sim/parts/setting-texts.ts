@@ -62,5 +62,5 @@ function known(bug: string, mistakes: Mistakes): string {
 
 function unknown(what: string, name: string, names: readonly string[]): RangeError {
   if (names.length === 0) return new RangeError(`unknown ${what} "${name}": this system has none`);
-  return new RangeError(`unknown ${what} "${name}"${didYouMean(name, names.toSorted())}`);
+  return new RangeError(`unknown ${what} "${name}"${didYouMean(name, names)}`);
 }

@@ -88,7 +88,7 @@ test("a consistency that the system does not have is refused before the run, wit
       'levels-store has no read consistency "QUORUN": expected one of strong, eventual, ONE, QUORUM; the nearest is QUORUM',
   });
   t.throws(() => run("ONE", "majority"), {
-    message: /levels-store has no write consistency "majority": expected one of ONE, QUORUM;/,
+    message: /levels-store has no write consistency "majority": expected one of ONE, QUORUM$/,
   });
   const { writes: _none, ...readsOnly } = levelsDriver;
   t.throws(() => run("ONE", "ONE", readsOnly), {

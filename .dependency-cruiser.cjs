@@ -134,10 +134,10 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text)\\.ts$",
+        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|metrics/quantile)\\.ts$",
         "^sim/client/(history|operation|outage|waits)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
-        "^sim/parts/(condition|quantile)\\.ts$",
+        "^sim/parts/condition\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
     ),

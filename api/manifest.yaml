@@ -601,7 +601,7 @@ properties/invariants/transactions-are-atomic:
   properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/latencies:
   properties/metrics/latencies.ts: latencies, quantiles
-  sim/parts/quantile.ts: quantile
+  properties/metrics/quantile.ts: quantile
 properties/latency-around-faults:
   properties/metrics/latency-around-faults.ts: latencyAroundFaults, type Span
 properties/least-run:
@@ -2349,7 +2349,7 @@ sim/parts/primary-key:
 sim/parts/quorum:
   sim/parts/quorum.ts: majority, positionReachedBy
 sim/parts/readable-keys:
-  sim/parts/readable-keys.ts: readableKeys
+  properties/recorders/readable-keys.ts: readableKeys
 sim/parts/recent-map:
   sim/parts/recent-map.ts: RecentMap, remembered
 sim/parts/region:

@@ -1,4 +1,4 @@
-import { quantile } from "../sim/parts/quantile.ts";
+import { quantile } from "../properties/metrics/quantile.ts";
 
 /** The quantiles that a report prints, in µs, by nearest rank: each is a latency that occurred. */
 export interface Quantiles {

@@ -1,8 +1,8 @@
 import test from "ava";
 import { measuresOf } from "../../api/compat/measures.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
-import { quantile } from "../../sim/parts/quantile.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
+import { quantile } from "./quantile.ts";
 
 test("a quantile is the smallest value that the share does not exceed", (t) => {
   const values = Array.from({ length: 100 }, (_, index) => index + 1);

@@ -1,8 +1,8 @@
 /** How fast a load came, and how fast it was served and refused: figures for tables. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { quantile } from "../../sim/parts/quantile.ts";
 import type { Measure } from "../result.ts";
+import { quantile } from "./quantile.ts";
 
 /**
  * Attempts a second while new requests came (retries go on behind them), and how long a throttled one

@@ -5,9 +5,9 @@ import type { Batch, Change, Request, Response } from "../../sim/client/operatio
 import type { MessageRecord } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
-import { readableKeys } from "../../sim/parts/readable-keys.ts";
 import type { DrawnMessage } from "../result.ts";
 import type { SystemChecks } from "../system-checks.ts";
+import { readableKeys } from "./readable-keys.ts";
 
 export function drawnMessages(
   placements: Deployment["placements"],

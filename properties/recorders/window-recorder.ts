@@ -3,11 +3,11 @@
 import type { MachineChange, Observer, Step } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
-import { readableKeys } from "../../sim/parts/readable-keys.ts";
 import type { DrawnMark, DrawnMessage, Window } from "../result.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { drawnMessages } from "./drawn-messages.ts";
 import { partitionsSeen } from "./partitions-seen.ts";
+import { readableKeys } from "./readable-keys.ts";
 
 export interface Interval {
   /** What is drawn if not all can be: that which is nearest to this. */

@@ -1,6 +1,6 @@
+import { quantile } from "../../properties/metrics/quantile.ts";
 import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { IndexTimeline } from "../../properties/result.ts";
-import { quantile } from "../../sim/parts/quantile.ts";
 import type { CaseView, View } from "../case-view.ts";
 import { backlogOverTime, lengthsOf } from "../charts/backlog-over-time.ts";
 import { lagDistribution } from "../charts/lag-distribution.ts";

@@ -3,10 +3,10 @@
 import type { Invoked } from "../../../sim/client/facts.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import { quantile } from "../../../sim/parts/quantile.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { quantile } from "../../metrics/quantile.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { StalenessCurve } from "../../result.ts";
 import { isLater } from "../rules/last-writer.ts";

@@ -3,11 +3,11 @@
 import type { Observer, Step } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage } from "../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import { quantile } from "../../../sim/parts/quantile.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
 import { partitionOf } from "../../../sim/systems/dynamodb/streams/homes.ts";
+import { quantile } from "../../metrics/quantile.ts";
 import type { Measure, Measures } from "../../property.ts";
 
 export interface StreamFigures {

@@ -1,6 +1,6 @@
 /** How long it takes to find a bug: seed after seed, from several places, until a check breaks. */
 
-import { quantile } from "../../../sim/parts/quantile.ts";
+import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { Scenario } from "../scenario.ts";
 import { type BugRun, runReproduction } from "./run-reproduction.ts";
 

@@ -1,8 +1,8 @@
+import { quantile as sortedQuantile } from "../../../properties/metrics/quantile.ts";
 import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { meanOf } from "../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { distribution } from "../../../sim/parts/distribution-text.ts";
-import { quantile as sortedQuantile } from "../../../sim/parts/quantile.ts";
 import { count, share } from "../../../sim/parts/setting.ts";
 import { average, inBatches } from "../estimates.ts";
 import { type Model, ratio } from "../model.ts";

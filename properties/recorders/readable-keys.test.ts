@@ -1,5 +1,5 @@
 import test from "ava";
-import { entryKey, itemKey } from "./primary-key.ts";
+import { entryKey, itemKey } from "../../sim/parts/primary-key.ts";
 import { readableKeys } from "./readable-keys.ts";
 
 test("items are named by their keys, without the hashes that order them", (t) => {

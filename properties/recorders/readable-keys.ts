@@ -1,5 +1,5 @@
-import { keyHash } from "./key-hash.ts";
-import { parseItemKey } from "./primary-key.ts";
+import { keyHash } from "../../sim/parts/key-hash.ts";
+import { parseItemKey } from "../../sim/parts/primary-key.ts";
 
 /** Thirty-two digits, and what they are the hash of, up to the next word or what is done to it. */
 const hashed = /([0-9a-f]{32})([^\s,=]+?)(?=\+?[\s,=]|$)/g;

@@ -24,7 +24,7 @@ module.exports = {
       "^sim/parts/",
       [
         "^sim/parts/",
-        "^sim/kernel/(time|assert|random/distribution(-statistics)?)\\.ts$",
+        "^sim/kernel/(time|assert|fnv|random/distribution(-statistics)?)\\.ts$",
         "^sim/client/(operation|item-key)\\.ts$",
       ],
       "Parts have no events and no effects: pass plain values and requests in.",
@@ -46,7 +46,7 @@ module.exports = {
     only(
       "faults-know-the-kernel-alone",
       "^sim/faults/",
-      ["^sim/faults/", "^sim/kernel/", "^sim/parts/(setting|duration-text)\\.ts$"],
+      ["^sim/faults/", "^sim/kernel/", "^sim/parts/(setting|duration-text|nearest)\\.ts$"],
       "Faults name machines, zones and links, never a system.",
     ),
     {
@@ -62,7 +62,7 @@ module.exports = {
       [
         "^sim/systems/",
         "^sim/parts/",
-        "^sim/kernel/(role|time|assert|system|topology|random/distribution)\\.ts$",
+        "^sim/kernel/(role|time|assert|fnv|system|topology|random/distribution)\\.ts$",
         "^sim/client/(operation|describe|facts|driver|retry-policy)\\.ts$",
       ],
       "Write what the protocol wants as an effect; the kernel interprets it.",
@@ -107,7 +107,10 @@ module.exports = {
       name: "ties-of-systems-keep-apart",
       comment: "Its bugs, with their reproduction scenarios, are in scenarios/systems/<name>/.",
       severity: "error",
-      from: { path: "^scenarios/systems/([^/.]+)", pathNot: tests },
+      from: {
+        path: "^scenarios/systems/([^/.]+)",
+        pathNot: [tests, "^scenarios/systems/databases\\.ts$"],
+      },
       to: {
         path: `^(sim/systems|scenarios/systems|properties/(${systems}))[/.]`,
         pathNot: ["^(sim|scenarios)/systems/$1[/.]", "^properties/$1/"],
@@ -131,7 +134,7 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text)\\.ts$",
+        "^properties/(property|result|evidence|comparison-result|number-text|bills|bill-text|metrics/quantile)\\.ts$",
         "^sim/client/(history|operation|outage|waits)\\.ts$",
         "^sim/kernel/(time|trace/trace)\\.ts$",
         "^sim/parts/condition\\.ts$",

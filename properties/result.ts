@@ -5,14 +5,12 @@
 
 import type { Operation } from "../sim/client/history.ts";
 import type { Bills, Usage } from "./bills.ts";
-import type { ConsumerProgress } from "./consumer-progress.ts";
 import type { StatusInterval, Window } from "./drawn.ts";
 import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LeastRun } from "./least-run.ts";
 import type { Measure, Verdict } from "./property.ts";
 
-export type { ConsumerProgress, ReadSoFar } from "./consumer-progress.ts";
 export type {
   DrawnMark,
   DrawnMessage,
@@ -208,6 +206,24 @@ export interface RunRecording {
   readonly cases: readonly CaseRecording[];
   /** What it takes to break the check that broke. Absent: none did, or nobody looked. */
   readonly leastRun?: LeastRun;
+}
+
+/** How far a consumer has read a table's stream of changes: plain data, for reports. Times in µs. */
+export interface ConsumerProgress {
+  readonly role: string;
+  readonly machine: string;
+  /** From each instant on, in the order of time. */
+  readonly steps: readonly ReadSoFar[];
+  /** While its machine was down; `until` is undefined where it stays so. */
+  readonly down: readonly { readonly from: number; readonly until: number | undefined }[];
+}
+
+export interface ReadSoFar {
+  readonly at: number;
+  /** Records, since the beginning. */
+  readonly read: number;
+  /** Since when the oldest unread record has been there; undefined: none is unread. */
+  readonly waitingSince: number | undefined;
 }
 
 /** What admission control had to give over a run: plain data, for reports. Times in µs. */

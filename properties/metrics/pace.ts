@@ -2,7 +2,7 @@
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import type { Measure } from "../result.ts";
-import { quantile } from "./latencies.ts";
+import { quantile } from "./quantile.ts";
 
 /**
  * Attempts a second while new requests came (retries go on behind them), and how long a throttled one

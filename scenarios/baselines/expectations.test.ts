@@ -10,7 +10,7 @@ import leaderCrash from "../catalog/failover/leader-crash.ts";
 import { breaks, type Expectation, holds, reached, type Scenario } from "../engine/scenario.ts";
 import { formatChecks, omitAddedChecks } from "./checks.test-helper.ts";
 import { findWeakened, listExpectations } from "./expectations.test-helper.ts";
-import { scenarioNames } from "./scenario-names.test-helper.ts";
+import { scenarioFiles, scenarioNames } from "./scenario-names.test-helper.ts";
 
 const folder = new URL("../golden/expectations/", import.meta.url);
 const advice =
@@ -18,7 +18,7 @@ const advice =
 
 test("no scenario has lost or changed a stored expectation", async (t) => {
   for (const name of scenarioNames) {
-    const module: { default: Scenario } = await import(`../${name}.ts`);
+    const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
     const current = listExpectations(module.default);
     const file = new URL(`${name}.txt`, folder);
     if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, `${current.join("\n")}\n`);

@@ -1,9 +1,10 @@
 import test from "ava";
 import { desk } from "../../cli/commands.test-helper.ts";
+import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
 
-const scenarios = new URL("../", import.meta.url);
+const scenarios = new URL("../catalog/", import.meta.url);
 
 for (const [system, name, message, status] of [
   ["cassandra", "two-writes-at-one-instant", /ask \w+ /, "serving"],
@@ -21,7 +22,7 @@ for (const [system, name, message, status] of [
   });
 
   test(`a recording of ${system} has the status of its nodes`, async (t) => {
-    const scenario: Scenario = (await import(`../${name}.ts`)).default;
+    const scenario: Scenario = (await import(scenarioFiles.get(name)!.href)).default;
     const { recording } = runScenario(
       { ...scenario, cases: scenario.cases.slice(0, 1) },
       { seed: 1, changes: {}, mode: "fast", record: true },

@@ -1,0 +1,28 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
+import { desk } from "./commands.test-helper.ts";
+import { typeAll } from "./examples.test-helper.ts";
+
+const scenarios = new URL("../scenarios/catalog/", import.meta.url);
+
+for (const [page, fileCount, reports] of [
+  ["docs/tutorial.md", 2, ["failover", "comparison"]],
+  ["README.md", 2, []],
+] as const) {
+  test(`the files and console examples of ${page} work in an empty project [long]`, async (t) => {
+    const text = readFileSync(new URL(`../${page}`, import.meta.url), "utf8");
+    const { directory, run } = consumer(t);
+    const files = [...text.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms)];
+    t.is(files.length, fileCount);
+    for (const [, name = "", code = ""] of files) writeFileSync(join(directory, name), code);
+    t.true((await typeAll(t, desk(t).with({ directory, scenarios }), text, 0)) > 0);
+    for (const [, name = ""] of files.filter(([, file]) => file?.includes(".test."))) {
+      const { status, printed } = run(name);
+      t.is(status, 0, printed);
+      t.regex(printed, /# pass 1\n/);
+    }
+    for (const folder of reports) t.true(existsSync(join(directory, folder, "report.html")));
+  });
+}

@@ -1,4 +1,4 @@
-// A consumer adds up what a stream brings. After a crash it begins again, and has the same records before it.
+// A consumer sums the sales in a stream. After a crash, it restarts and reads the same records again.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -13,7 +13,7 @@ const sales = table("sales", {
 });
 const Key = { id: "all" };
 
-/** Every record of the stream, from its beginning, until there are as many as there should be. */
+/** Reads the stream from the beginning until it has yielded `count` records. */
 async function* recordsOf(streams, clock, count) {
   const { Streams } = await streams.listStreams({ TableName: "sales" });
   const { StreamArn } = Streams[0];
@@ -37,7 +37,7 @@ const addUp = (db, { dynamodb }) =>
     ExpressionAttributeValues: { ":amount": Number(dynamodb.NewImage.amount.N) },
   });
 
-/** Each sale is there once, however often it comes. */
+/** Idempotent: a redelivered record overwrites the same attribute. */
 const keep = (db, { dynamodb }) =>
   db.update({
     TableName: "totals",
@@ -67,8 +67,8 @@ const sellsForThirty =
 
 const options = { tables: [sales, table("totals")] };
 
-test("a record that comes again is added again", () =>
+test("a redelivered record is counted twice", () =>
   assert.rejects(everySeedPasses(sellsForThirty(addUp), options), /[4-9]0 !== 30/));
 
-test("what is kept by its name is there once", () =>
+test("an amount stored under its sale ID is counted once", () =>
   everySeedPasses(sellsForThirty(keep), options));

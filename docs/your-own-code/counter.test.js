@@ -1,4 +1,4 @@
-// Two visitors come at once, and each visit is counted: by reading and writing, or where the table decides.
+// Two concurrent visits increment a counter, with a read-modify-write or with an atomic update.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -32,10 +32,10 @@ const countsBoth =
     assert.equal(Item.visits, 2);
   };
 
-// With faults, an answer may get lost, and the SDK's next attempt adds once more.
+// Faults are off because ADD is not idempotent: if a response is lost, the SDK's retry adds again.
 const options = { tables: [table(TableName)], faults: "none" };
 
 test("without a condition, one visit overwrites the other", () =>
   assert.rejects(everySeedPasses(countsBoth(readAndWrite), options), /1 !== 2/));
 
-test("an update that adds counts both", () => everySeedPasses(countsBoth(add), options));
+test("an atomic update counts both visits", () => everySeedPasses(countsBoth(add), options));

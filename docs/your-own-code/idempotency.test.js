@@ -1,4 +1,4 @@
-// A payment is made once for each request: a record says that it was. The process may crash between the two.
+// Each request must be paid once. The process can crash between making the payment and recording it.
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
@@ -18,7 +18,7 @@ const withARecord = async (db) => {
   await db.put({ TableName: "handled", Item: Key });
 };
 
-/** Whoever writes it again writes the same item. */
+/** The request ID is the idempotency key, so a retry overwrites the same item. */
 const underTheRequest = (db) =>
   db.put({ TableName: "payments", Item: { id: request, amount: 25 } });
 
@@ -33,8 +33,8 @@ const paysOnce =
 
 const options = { tables: [table("handled"), table("payments")] };
 
-test("a crash between payment and record pays twice", () =>
+test("a crash before the payment is recorded causes a duplicate", () =>
   assert.rejects(everySeedPasses(paysOnce(withARecord), options), /2 !== 1/));
 
-test("a payment that has the request's name is made once", () =>
+test("a payment keyed by the request ID is made once", () =>
   everySeedPasses(paysOnce(underTheRequest), options));

@@ -1,4 +1,4 @@
-// An order is written, and the customer's orders are shown right after, from an index.
+// A client writes an order and immediately queries a GSI for the customer's orders.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -48,8 +48,8 @@ const showsTheOrder =
 
 const options = { tables: [orders] };
 
-test("the index does not have the order yet", () =>
+test("a GSI query misses the new order", () =>
   assert.rejects(everySeedPasses(showsTheOrder(ofIndex), options), /deep-equal/));
 
-test("who has written it need not look for it", () =>
+test("merging the client's own write shows the new order", () =>
   everySeedPasses(showsTheOrder(withOwnWrite), options));

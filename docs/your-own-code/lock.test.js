@@ -1,4 +1,4 @@
-// A report is sent once: whoever sends it takes a lock, and others look whether there is one. They look too early.
+// A lock ensures that only one worker sends a report. A stale read lets a second worker acquire it.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -40,7 +40,7 @@ const sendsOnce =
 
 const options = { tables: [table(TableName)], faults: "none" };
 
-test("an eventual read does not see the lock yet", () =>
+test("an eventually consistent read misses the lock", () =>
   assert.rejects(everySeedPasses(sendsOnce(lookFirst), options), /2 !== 1/));
 
-test("a condition is decided where the lock is", () => everySeedPasses(sendsOnce(takeIt), options));
+test("a conditional write grants the lock once", () => everySeedPasses(sendsOnce(takeIt), options));

@@ -1,4 +1,4 @@
-// An order is stored, and others must hear of it: what they are sent waits in an outbox.
+// Every stored order must have an event in the outbox table, which notifies other services.
 
 import assert from "node:assert/strict";
 import test from "node:test";
@@ -22,8 +22,8 @@ const oneAfterTheOther = async (db) => {
 const together = (db) => db.transactWrite({ TransactItems: [{ Put: order }, { Put: event }] });
 
 /**
- * After a crash, the order may be there already: then it is done. What the crash left under way may still be at
- * work on it, and the SDK does not try again by itself.
+ * After a crash, a failed condition means that the order was already placed. A transaction from before
+ * the crash can still be in progress, and the SDK does not retry the resulting conflict.
  */
 const place = async (db, clock, write) => {
   for (;;) {
@@ -49,8 +49,8 @@ const tellsOfTheOrder =
 
 const options = { tables: [table("orders"), table("outbox")] };
 
-test("a crash between the two loses the event", () =>
+test("a crash between the two writes loses the event", () =>
   assert.rejects(everySeedPasses(tellsOfTheOrder(oneAfterTheOther), options), /nobody hears/));
 
-test("one transaction has both or neither", () =>
+test("a transaction writes both items or neither", () =>
   everySeedPasses(tellsOfTheOrder(together), options));

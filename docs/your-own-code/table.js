@@ -1,4 +1,4 @@
-/** A table with a text as its key, as CreateTable takes it. */
+/** The CreateTable input for an on-demand table with the string partition key `id`. */
 export const table = (TableName, more = {}) => ({
   TableName,
   AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],

@@ -10,20 +10,20 @@ import {
   seconds,
   simulate,
 } from "quorate";
-import minorityCut from "quorate/scenarios/network-partition";
+import networkPartition from "quorate/scenarios/network-partition";
 
-const anything = generatedScenarios({
+const scenarios = generatedScenarios({
   system: dynamodb(),
   promises: [linearizable, acknowledgedWritesSurvive],
   settings: { names: ["leaderLease", "heartbeat", "detection"] },
   faults: { intensity: 3 },
 });
 
-test("strong reads are right in any world", () => everyScenarioHolds(anything, { runs: 4 }));
+test("strong reads are linearizable", () => everyScenarioHolds(scenarios, { runs: 4 }));
 
-const brief = { ...minorityCut, duration: seconds(1), settle: seconds(1) };
+const brief = { ...networkPartition, duration: seconds(1), settle: seconds(1) };
 
-test("with fast-check itself: no fault breaks an invariant", () =>
+test("invariants hold under faults generated with fc.assert", () =>
   fc.assert(
     fc.property(randomFaults(brief, { intensity: 5 }), (faults) => {
       const cases = brief.cases.map((each) => ({ ...each, expect: [] }));

@@ -7,6 +7,7 @@ import {
   holds,
   linearizable,
   openLoop,
+  pause,
   poisson,
   region,
   scenario,
@@ -14,14 +15,13 @@ import {
   simulate,
   uniformKeys,
 } from "quorate";
-import { pause } from "quorate/sim/faults/pause";
 
-/** A promise of one's own: a function of what clients saw. The audit reads what is left in the end. */
+/** A custom check of the client history. The audit phase reads the final value of each key. */
 const additionsAddUp = {
   kind: "history",
   name: "additions-add-up",
-  statement: "A counter ends with at least as many additions as were answered with success.",
-  source: "our own books",
+  statement: "A counter ends with at least as many additions as were acknowledged.",
+  source: "example",
   judge({ operations }) {
     const done = operations.filter(({ outcome }) => outcome === "ok");
     const audit = done.filter(({ phase, kind }) => phase === "audit" && kind === "get");
@@ -36,8 +36,8 @@ const additionsAddUp = {
 
 const counters = scenario({
   name: "counters-and-a-pause",
-  question: "A leader stops for three seconds and wakes up: does it answer with what was?",
-  source: "our own worry",
+  question: "Does a leader serve stale reads after a three-second pause?",
+  source: "example",
   claims: [],
   topology: {
     zones: ["a", "b", "c"].map((name) => ({ name, machines: 1, clients: 2 })),
@@ -59,10 +59,10 @@ const counters = scenario({
   ],
 });
 
-test("a leader that wakes up serves nothing old", () =>
+test("a leader serves no stale reads after a pause", () =>
   void everySeedHolds(counters, { seeds: 2 }));
 
-test("a mistake would be found, and shrunk to what it takes", () => {
+test("an injected bug is detected and the failure is shrunk", () => {
   const changes = { bug: "no-lease-wait" };
   assert.throws(
     () => everySeedHolds(counters, { seeds: 2, changes }),

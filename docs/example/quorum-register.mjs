@@ -1,4 +1,4 @@
-// A quorum register (ABD). It is linearizable only if reads write back what they saw: --set writeBack=on.
+// A quorum register (ABD). It is linearizable only if reads write back their result: --set writeBack=on.
 import {
   holds,
   linearizable,

@@ -2,10 +2,10 @@ import test from "node:test";
 import { everySeedHolds } from "quorate";
 import leaderCrash from "quorate/scenarios/leader-crash";
 
-test("no committed write is lost with its leader", () =>
+test("no committed write is lost when the leader crashes", () =>
   void everySeedHolds(leaderCrash, { seeds: 1 }));
 
-test("nor with leases half as long", () =>
+test("no committed write is lost with a shorter lease", () =>
   everySeedHolds(leaderCrash, {
     seeds: [4],
     changes: { leaderLease: "1s", leaseRenewal: "250ms" },

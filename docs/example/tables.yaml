@@ -23,7 +23,7 @@ Resources:
           Projection: { ProjectionType: ALL }
           ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: !Ref WriteUnits }
 
-  # A table of 1,000 whose index was left at 1.
+  # The table has 1,000 WCU, but its GSI has only 1.
   Reports:
     Type: AWS::DynamoDB::Table
     Properties:
@@ -40,7 +40,7 @@ Resources:
           Projection: { ProjectionType: ALL }
           ProvisionedThroughput: { ReadCapacityUnits: 1, WriteCapacityUnits: 1 }
 
-  # Messages to be sent, found by their state.
+  # Outgoing messages, indexed by state.
   Outbox:
     Type: AWS::DynamoDB::Table
     Properties:
@@ -55,7 +55,7 @@ Resources:
           KeySchema: [{ AttributeName: state, KeyType: HASH }]
           Projection: { ProjectionType: KEYS_ONLY }
 
-  # The same, with an index by two attributes: each state has a key for each shard.
+  # The same table with a sharded GSI: the partition key combines state and shard.
   SpreadOutbox:
     Type: AWS::DynamoDB::Table
     Properties:

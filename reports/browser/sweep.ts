@@ -39,9 +39,9 @@ interface CellPosition {
 }
 
 const results = {
-  h: { name: "holds", symbol: "✔ ", text: "every check held" },
+  h: { name: "holds", symbol: "✔ ", text: "every check passed" },
   b: { name: "broken", symbol: "✖ ", text: "failed" },
-  u: { name: "unknown", symbol: "? ", text: "could not be checked" },
+  u: { name: "unknown", symbol: "? ", text: "inconclusive" },
   c: { name: "crash", symbol: "✖ ", text: "threw an exception" },
   "-": { name: "none", symbol: "", text: "not run" },
 } as const;
